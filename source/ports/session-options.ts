@@ -6,13 +6,17 @@ export type SessionOptions = {
 	readonly from: string | null;
 	readonly kubeconfig: string | null;
 	readonly context: string | null;
+	/** The user to impersonate, as given by `--as`. */
+	readonly asUser?: string | null;
+	/** The groups to impersonate, as given by `--as-group`. */
+	readonly asGroups?: readonly string[];
 	/** As given by `-n`; null when it was not. */
 	readonly namespace: string | null;
 	readonly allNamespaces: boolean;
 	/** As given by `--driver`; null means Helm's own choice (`HELM_DRIVER`, else Secrets). */
 	readonly driver: string | null;
 	readonly readOnly: boolean;
-	/** Milliseconds without a byte after which a request is given up. */
+	/** Milliseconds without a byte after which a request is given up; 0 means no limit. */
 	readonly requestTimeout: number;
 	/** File for what was asked and answered, redacted; null for none. */
 	readonly trace: string | null;
