@@ -1,0 +1,34 @@
+import type {Binding} from '../keys/binding.ts';
+import type {ReleaseName} from './effect.ts';
+import type {Loading} from './loading.ts';
+import type {Toned} from './model.ts';
+import type {Outcome, ScreenEvent} from './outcome.ts';
+import type {Ground, Surroundings} from './surroundings.ts';
+
+export type TabLabel = {readonly digit: string; readonly label: string; readonly current: boolean};
+
+/** A screen's contribution to the header. */
+export type ScreenHeader = {
+	/** Breadcrumbs after the kube context. */
+	readonly crumbs: readonly string[];
+	readonly title?: Toned | null;
+	/** The request whose progress or age the header shows. */
+	readonly loading?: Loading<unknown>;
+};
+
+/** The behavior of a screen as pure functions. `screens/registry.ts` pairs it with a view. */
+export type Screen<State, Model, Input> = {
+	/** Creates the initial state from the fields of the screen's `open-<id>` intent. */
+	readonly open: (input: Input, ground: Ground) => State;
+	readonly update: (state: State, event: ScreenEvent, surroundings: Surroundings) => Outcome<State>;
+	/** Returns the data to render. Every string in it is redacted before the view receives it. */
+	readonly select: (state: State, surroundings: Surroundings) => Model;
+	readonly bindings: (state: State) => readonly Binding[];
+	readonly helpTitle: (state: State) => string;
+	readonly header: (state: State, ground: Ground) => ScreenHeader;
+	readonly tabs?: (state: State) => readonly TabLabel[];
+	/** Explains why the user cannot quit while this screen is writing to the cluster. */
+	readonly busyReason?: (state: State) => string | null;
+};
+
+export const releaseCrumbs = ({namespace, name}: ReleaseName): readonly string[] => namespace === null ? [name] : [namespace, name];
