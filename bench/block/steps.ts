@@ -8,7 +8,6 @@ import {readPlan} from '../../source/tui/runtime/read-plan.ts';
 import {usesOf} from '../../source/tui/runtime/uses.ts';
 import {emptyPane, search, selectPane, withText} from '../../source/tui/state/text-pane.ts';
 import {diffOfHistory} from '../../source/use-cases/compare-revisions.ts';
-import {inSlices} from '../../source/use-cases/give-way.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
 import {showPart} from '../../source/use-cases/show-part.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
@@ -45,6 +44,6 @@ export const stepsOf = async (session: Session, measure: Measure): Promise<void>
 	await measure('whole object', async () => drift.objects[0] === undefined ? null : valueOf(readObject(session, {object: drift.objects[0]}, signal)));
 	await measure('triage', async () => valueOf(triageRelease(session, release, signal)));
 	const diff = await measure('diff', async () => valueOf(diffOfHistory(session, loaded, {before: 1, after: 2, all: false, limit: 10_000}, signal)));
-	await measure('diff in words', async () => inSlices(tellDiff(diff, {redactor: session.redactor, isLate: () => false}), signal));
+	await measure('diff in words', async () => tellDiff(diff, {redactor: session.redactor, isLate: () => false}));
 	await measure('rollback', async () => valueOf(readPlan(session, {release, goal: {kind: 'rollback', to: 1, force: false}, acknowledge: []}, signal)));
 };

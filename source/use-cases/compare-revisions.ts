@@ -2,21 +2,18 @@ import {compareDocuments, compareTexts} from '../core/diff/compare-documents.ts'
 import {compareValues} from '../core/diff/compare-values.ts';
 import {summarise} from '../core/diff/summary.ts';
 import {changedImages, changedReplicas} from '../core/diff/sums.ts';
-import type {ObjectDiff, RevisionDiff, ValuesDiff} from '../core/diff/types.ts';
+import type {RevisionDiff, ValuesDiff} from '../core/diff/types.ts';
 import {sameValue} from '../core/record/same-value.ts';
 import {fail, ok} from '../core/problem/problem.ts';
-import {computedValuesInSlices} from '../core/record/computed-values.ts';
+import {computedValues} from '../core/record/computed-values.ts';
 import type {Release} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {chooseSides, type Sides} from './diff/choose-sides.ts';
-import {createRace, drive, type Race} from './diff/race.ts';
 import {readSides} from './diff/read-sides.ts';
 import type {ReleaseQuery} from './find-release.ts';
-import {giveWay, inSlices} from './give-way.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
 import {doing, inside} from './progress.ts';
-import {long, redactBefore} from './redact-long.ts';
 
 /** How two revisions are compared. */
 export type CompareOptions = {
@@ -59,23 +56,19 @@ export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHi
 	yield doing('comparing two revisions');
 	const {before, after} = sides.value;
 	const pairs = await readSides(session, sides.value, signal);
-	const race = createRace(options.limit, signal);
-	const values = await compareConfig(sides.value, options.all, race, signal);
-	const objects: ObjectDiff[] = [];
-	for (const pair of pairs) {
-		const driven = await drive(compareDocuments(pair), race);
-		objects.push(driven?.end ?? compareTexts(pair, 'The time limit passed before this was compared field by field; the text differs.'));
-	}
+	const deadline = performance.now() + options.limit;
+	let isComplete = true;
+	const hasTime = (): boolean => {
+		isComplete &&= performance.now() < deadline;
+		return isComplete;
+	};
 
-	const telling = objects.filter(({state, before: own, after: other}) => state === 'differs' && Math.max(own?.text.length ?? 0, other?.text.length ?? 0) > long);
-	await redactBefore(session.redactor, telling.flatMap(({before: own, after: other}) => [own?.value ?? null, other?.value ?? null]), [], signal);
-	if (values.changes.length > 0) {
-		await redactBefore(session.redactor, [values.before, values.after], [values.computed ? 'values' : 'config'], signal);
-	}
-
-	const images = await inSlices(changedImages(objects), signal) ?? [];
-	const replicas = await inSlices(changedReplicas(objects), signal) ?? [];
-	await giveWay();
+	const values = compareConfig(sides.value, options.all, hasTime());
+	const objects = pairs.map(pair => pair.before?.document.text === pair.after?.document.text || hasTime()
+		? compareDocuments(pair)
+		: compareTexts(pair, 'The time limit passed before this was compared field by field; the text differs.'));
+	const images = changedImages(objects);
+	const replicas = changedReplicas(objects);
 	return signal.aborted
 		? fail('interrupted', 'Comparing the revisions was interrupted.')
 		: ok({
@@ -88,7 +81,7 @@ export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHi
 			images,
 			replicas,
 			faults: faultsOf(sides.value),
-			summary: summarise(objects, values, !race.wasLost()),
+			summary: summarise(objects, values, isComplete),
 		});
 }
 
@@ -98,17 +91,15 @@ const faultsOf = ({before, after}: Sides): RevisionDiff['faults'] => [...new Set
 		revision, code: fault.code, message: fault.message, hint: fault.hint,
 	}]);
 
-const compareConfig = async ({before, after}: Sides, all: boolean, race: Race, signal: AbortSignal): Promise<ValuesDiff> => {
-	// Nothing comes of it where it is interrupted
-	const valuesOf = async (release: Release): Promise<Release['config']> => all ? await inSlices(computedValuesInSlices(release), signal) ?? {} : release.config;
-	const own = await valuesOf(before.release);
-	const other = await valuesOf(after.release);
-	const driven = await drive(compareValues(own, other, null), race);
+const compareConfig = ({before, after}: Sides, all: boolean, hasTime: boolean): ValuesDiff => {
+	const valuesOf = (release: Release): Release['config'] => all ? computedValues(release) : release.config;
+	const own = valuesOf(before.release);
+	const other = valuesOf(after.release);
 	return {
 		computed: all,
 		before: own,
 		after: other,
-		changes: driven?.found ?? [],
-		why: driven === null && !sameValue(own, other) ? 'The time limit passed before they were compared key by key; they differ.' : null,
+		changes: hasTime ? [...compareValues(own, other, null)] : [],
+		why: !hasTime && !sameValue(own, other) ? 'The time limit passed before they were compared key by key; they differ.' : null,
 	};
 };

@@ -11,7 +11,6 @@ import {readNeighbours, type ReadNeighbours} from './health/read-neighbours.ts';
 import type {HealthTarget} from './health/target.ts';
 import {createTeacher} from './health/teach.ts';
 import type {Unread} from './unread.ts';
-import {giveWay, inSlices} from './give-way.ts';
 import {inside} from './progress.ts';
 
 /** The health of each object by its address, and what the verdicts do not rest on. */
@@ -35,12 +34,10 @@ const judgeAll = async (redactor: Session['redactor'], objects: readonly HealthT
 		const neighbours = of(namespace);
 		const judge = prepareJudging(neighbours);
 		const teach = createTeacher(redactor, neighbours.pods ?? []);
-		await giveWay();
 		for (const target of there) {
 			const judged = judge(target.live);
-			await inSlices(teach(target.live, judged), signal);
+			teach(target.live, judged);
 			all.push({target, judged});
-			await giveWay();
 		}
 
 		if (signal.aborted) {

@@ -16,7 +16,6 @@ import type {Steps} from '../ports/step.ts';
 import {findHelm} from './helm-run/find-helm.ts';
 import {readDenied, type Touched} from './helm-run/read-denied.ts';
 import {identify} from './identify.ts';
-import {giveWay, inSlices} from './give-way.ts';
 import {autoscalersOf} from './drift/read-neighbours.ts';
 import {readHookObjects} from './rollback/read-hook-objects.ts';
 import {readLive} from './rollback/read-live.ts';
@@ -82,9 +81,7 @@ async function * gather(look: Look, facts: Begun, signal: AbortSignal): AsyncGen
 	yield doing('asking the API server what it serves');
 	const discovery = await cluster.discover(signal);
 	const served: RollbackFacts['served'] = discovery.ok ? known(discovery.value) : unreadable(discovery.problem);
-	await giveWay();
 	const {created, changed, same, dropped} = changesOf({...manifests, served, cluster: facts.cluster});
-	await giveWay();
 	const objects = [...created, ...changed, ...same, ...dropped];
 	yield doing(`reading ${counted(objects.length, 'live object')}`);
 	const {namespace} = facts.cluster;
@@ -131,12 +128,11 @@ Makes the plan: compares, asks the API server about what is to be written, and c
 @yields Progress.
 */
 async function * plan({cluster, world}: Session, facts: RollbackFacts, signal: AbortSignal): AsyncGenerator<Progress, RollbackPlan | null, void> {
-	await giveWay();
 	const changes = changesOf(facts);
 	yield doing('comparing with live objects');
-	const first = await inSlices(rehearseObjects(facts, changes), signal) ?? [];
+	const first = rehearseObjects(facts, changes);
 	if (cluster === null || world === 'folder') {
-		return inSlices(rollbackPlanOf(facts, changes, first), signal);
+		return rollbackPlanOf(facts, changes, first);
 	}
 
 	yield doing('asking what you may do');
@@ -147,8 +143,8 @@ async function * plan({cluster, world}: Session, facts: RollbackFacts, signal: A
 		namespace: facts.cluster.namespace,
 	}, facts.served, signal);
 	const asked = {...facts, denied, tried: yield * tryWrites(cluster, attempts(first, facts), signal)};
-	const second = await inSlices(rehearseObjects(asked, changes), signal) ?? [];
-	return inSlices(rollbackPlanOf(asked, changes, second), signal);
+	const second = rehearseObjects(asked, changes);
+	return signal.aborted ? null : rollbackPlanOf(asked, changes, second);
 }
 
 /**

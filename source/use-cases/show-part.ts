@@ -1,14 +1,12 @@
-import {computedValuesInSlices} from '../core/record/computed-values.ts';
+import {computedValues} from '../core/record/computed-values.ts';
 import type {History, ReleaseReference, Revision} from '../core/ledger/types.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Fault, JsonValue, Release} from '../core/record/types.ts';
-import type {Sliced} from '../core/slices/slices.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {isList, isMapping} from '../core/record/json-kinds.ts';
-import {parseJsonInSlices} from '../core/record/parse-json.ts';
+import {parseJson} from '../core/record/parse-json.ts';
 import {choose, unreadable} from './choose-revision.ts';
-import {inSlices} from './give-way.ts';
 import {loadHistory} from './load-history.ts';
 import {manifestContents, type ManifestContents} from './manifest-contents.ts';
 import {inside} from './progress.ts';
@@ -75,8 +73,8 @@ export const partOfRevision = async (session: Session, input: Pick<ShowInput, 'p
 		return unreadable(history, revision);
 	}
 
-	const read = await inSlices(partOf(release, revision, input, session), signal);
-	return read === null
+	const read = partOf(release, revision, input, session);
+	return signal.aborted
 		? fail('interrupted', 'Reading the record was interrupted.')
 		: ok({
 			release: {...history.release, revision: revision.revision},
@@ -87,33 +85,29 @@ export const partOfRevision = async (session: Session, input: Pick<ShowInput, 'p
 		});
 };
 
-/**
-A part of a record, redacted by its structure unless `reveal` is asked for.
-
-@yields Where it may stop.
-*/
-function * partOf(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Session): Sliced<{readonly value: JsonValue}> {
-	function * yaml(text: string): Sliced<string> {
-		return reveal ? text : yield * redactor.slices.yaml(text);
+/** A part of a record, redacted by its structure unless `reveal` is asked for. */
+function partOf(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Session): {readonly value: JsonValue} {
+	function yaml(text: string): string {
+		return reveal ? text : redactor.yaml(text);
 	}
 
-	function * json(value: JsonValue, ...path: string[]): Sliced<JsonValue> {
-		return reveal ? value : yield * redactor.slices.json(value, path);
+	function json(value: JsonValue, ...path: string[]): JsonValue {
+		return reveal ? value : redactor.json(value, path);
 	}
 
 	switch (part) {
 		case 'values': {
-			return {value: all ? yield * json(yield * computedValuesInSlices(release), 'values') : yield * json(release.config, 'config')};
+			return {value: all ? json(computedValues(release), 'values') : json(release.config, 'config')};
 		}
 
 		case 'manifest': {
-			return {value: yield * yaml(release.manifest)};
+			return {value: yaml(release.manifest)};
 		}
 
 		case 'hooks': {
 			const hooks: JsonValue[] = [];
 			for (const hook of release.hooks) {
-				hooks.push({...hook, manifest: yield * yaml(hook.manifest)});
+				hooks.push({...hook, manifest: yaml(hook.manifest)});
 			}
 
 			return {value: hooks};
@@ -128,7 +122,7 @@ function * partOf(release: Release, revision: Revision, {part, all, reveal}: Pic
 		}
 
 		case 'record': {
-			return {value: yield * recordOf(release, {yaml, json, whole: text => reveal ? text : redactor.fingerprint(text)})};
+			return {value: recordOf(release, {yaml, json, whole: text => reveal ? text : redactor.fingerprint(text)})};
 		}
 	}
 }
@@ -159,58 +153,48 @@ const metadataOf = (release: Release, {record: {object}, created, writer}: Revis
 });
 
 type Redactions = {
-	readonly yaml: (text: string) => Sliced<string>;
-	readonly json: (value: JsonValue, ...path: string[]) => Sliced<JsonValue>;
+	readonly yaml: (text: string) => string;
+	readonly json: (value: JsonValue, ...path: string[]) => JsonValue;
 	/** Of a text that is a secret as a whole, or may hold one where nobody can find it. */
 	readonly whole: (text: string) => string;
 };
 
 /** Changes the value of a key, where there is one. */
-type Change = (value: JsonValue) => Sliced<JsonValue>;
+type Change = (value: JsonValue) => JsonValue;
 
-function * change(value: JsonValue, key: string, by: Change): Sliced<JsonValue> {
-	return isMapping(value) && value[key] !== undefined ? {...value, [key]: yield * by(value[key])} : value;
+function change(value: JsonValue, key: string, by: Change): JsonValue {
+	return isMapping(value) && value[key] !== undefined ? {...value, [key]: by(value[key])} : value;
 }
 
-const changeText = (value: JsonValue, key: string, by: (text: string) => Sliced<string>): Sliced<JsonValue> => change(value, key, function * (text) {
-	yield null;
-	return typeof text === 'string' ? yield * by(text) : text;
-});
+const changeText = (value: JsonValue, key: string, by: (text: string) => string): JsonValue => change(value, key, (text) => typeof text === 'string' ? by(text) : text);
 
-const each = (by: Change): Change => function * (value) {
+const each = (by: Change): Change => (value) => {
 	if (!isList(value)) {
 		return value;
 	}
 
 	const items: JsonValue[] = [];
 	for (const item of value) {
-		items.push(yield * by(item));
+		items.push(by(item));
 	}
 
 	return items;
 };
 
-/**
-The stored JSON as a value, every key of it. What holds secrets by its structure goes through the redaction of that structure; templates and files of the chart are stored in base64, where no pattern finds anything, and become fingerprints.
-
-@yields Every now and then.
-*/
-function * recordOf(release: Release, {yaml, json, whole}: Redactions): Sliced<JsonValue> {
-	const record = yield * parseJsonInSlices(release.json);
+/** The stored JSON as a value, every key of it. What holds secrets by its structure goes through the redaction of that structure; templates and files of the chart are stored in base64, where no pattern finds anything, and become fingerprints. */
+function recordOf(release: Release, {yaml, json, whole}: Redactions): JsonValue {
+	const record = parseJson(release.json);
 	if (!isMapping(record)) {
 		return record;
 	}
 
-	const files = each(file => changeText(file, 'data', function * (text) {
-		yield null;
-		return whole(text);
-	}));
+	const files = each(file => changeText(file, 'data', (text) => whole(text)));
 
-	function * chart(value: JsonValue): Sliced<JsonValue> {
-		const known = yield * change(value, 'values', values => json(values, 'values'));
-		return yield * change(yield * change(known, 'templates', files), 'files', files);
+	function chart(value: JsonValue): JsonValue {
+		const known = change(value, 'values', values => json(values, 'values'));
+		return change(change(known, 'templates', files), 'files', files);
 	}
 
-	const redacted = yield * change(yield * change(record, 'config', config => json(config, 'config')), 'chart', chart);
-	return yield * changeText(yield * change(redacted, 'hooks', each(hook => changeText(hook, 'manifest', yaml))), 'manifest', yaml);
+	const redacted = change(change(record, 'config', config => json(config, 'config')), 'chart', chart);
+	return changeText(change(redacted, 'hooks', each(hook => changeText(hook, 'manifest', yaml))), 'manifest', yaml);
 }

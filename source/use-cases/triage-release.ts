@@ -3,7 +3,7 @@ import {readHistory} from '../core/ledger/read-history.ts';
 import {known, notAsked} from '../core/problem/known.ts';
 import {fail, ok} from '../core/problem/problem.ts';
 import {asksElsewhere, tellsOf} from '../core/runbook/log-faults.ts';
-import {triageInSlices} from '../core/runbook/triage.ts';
+import {triage} from '../core/runbook/triage.ts';
 import type {Facts, LogFacts, Triage} from '../core/runbook/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Step, Steps} from '../ports/step.ts';
@@ -13,7 +13,6 @@ import {showsRecords} from './around/shows-records.ts';
 import {nothingLive, readLiveFacts} from './drift/live-facts.ts';
 import type {ReleaseQuery} from './find-release.ts';
 import {gatherFacts, type ToldFacts} from './gather-facts.ts';
-import {inSlices} from './give-way.ts';
 import {lookOnce, type Look} from './look-once.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
 import {readOwnRun} from './lock/read-own-run.ts';
@@ -114,6 +113,6 @@ export async function * triageRelease(session: Session, query: TriageQuery, sign
 	}
 
 	const {facts, ...loaded} = read.value;
-	const judged = await inSlices(triageInSlices(facts), signal);
-	return judged === null ? interrupted(query) : ok({...loaded, triage: judged});
+	const judged = triage(facts);
+	return signal.aborted ? interrupted(query) : ok({...loaded, triage: judged});
 }

@@ -7,8 +7,7 @@ import {repairOffers} from '../../source/core/plan/repair/fixes.ts';
 import type {RepairChoice} from '../../source/core/plan/repair/types.ts';
 import type {Plan} from '../../source/core/plan/types.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
-import {triageInSlices} from '../../source/core/runbook/triage.ts';
-import {inSlices} from '../../source/use-cases/give-way.ts';
+import {triage as diagnose} from '../../source/core/runbook/triage.ts';
 import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
 import {rehearseRepair} from '../../source/use-cases/rehearse-repair.ts';
@@ -52,7 +51,7 @@ describe('sentences', () => {
 		const session = await composed({from: path.join(folder, name)});
 		const query = {namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments', name: release, acknowledge: []};
 		const read = await drained(readFacts(session, {...query, live: true}, signal));
-		const triage = read.ok ? await inSlices(triageInSlices(read.value.facts), signal) : null;
+		const triage = read.ok ? diagnose(read.value.facts) : null;
 		const offers = read.ok ? repairOffers(read.value.facts).map(({title, evidence, effect, needs}) => ({title, evidence, effect, needs})) : [];
 		const plans = [
 			await drained(rehearseRollback(session, {...query, to: null, flags: {}}, signal)),

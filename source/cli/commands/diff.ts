@@ -10,7 +10,6 @@ import {
 } from '../../core/problem/problem.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
 import {compareRevisions, type CompareQuery} from '../../use-cases/compare-revisions.ts';
-import {inSlices} from '../../use-cases/give-way.ts';
 import type {Command, Context} from '../command.ts';
 import {yes} from '../parse/flag.ts';
 import {parseRelease, parseRevision} from '../parse/release-name.ts';
@@ -102,8 +101,8 @@ const print = async (value: RevisionDiff, redactor: Redactor, {output, format, s
 	}
 
 	const end = performance.now() + limit;
-	const told = await inSlices(tellDiff(value, {redactor, isLate: () => performance.now() >= end}), signal);
-	if (told === null) {
+	const told = tellDiff(value, {redactor, isLate: () => performance.now() >= end});
+	if (signal.aborted) {
 		return fail('interrupted', 'Comparing the revisions was interrupted.').problem;
 	}
 

@@ -58,10 +58,8 @@ export const compareTexts = (pair: DocumentPair, why: string): ObjectDiff => {
 Compares two documents of one object by their values, so that comments, white space and the order of keys are no difference.
 
 A document that cannot be read is compared by its text alone; one that is merely faulty by what could be read of it, its faults beside.
-
-@yields Null where whoever drives it may stop; `compareTexts` is what is left then.
 */
-export function * compareDocuments(pair: DocumentPair): Generator<null, ObjectDiff> {
+export function compareDocuments(pair: DocumentPair): ObjectDiff {
 	const single = oneSided(pair);
 	if (single !== null) {
 		return single;
@@ -76,15 +74,7 @@ export function * compareDocuments(pair: DocumentPair): Generator<null, ObjectDi
 		return compareTexts(pair, 'A document that cannot be read is compared by its text alone, and that differs.');
 	}
 
-	const changes: DiffChange[] = [];
-	for (const step of compareValues(before.value, after.value, groundOf(after))) {
-		if (step === null) {
-			yield null;
-		} else {
-			changes.push(step);
-		}
-	}
-
+	const changes = [...compareValues(before.value, after.value, groundOf(after))];
 	return changes.length === 0 && before.faults.length + after.faults.length > 0
 		? compareTexts(pair, 'What can be read is the same and the text differs: the faulty part may have changed.')
 		: diffOf(pair, {state: changes.length === 0 ? 'equal' : 'differs', why: null, changes});

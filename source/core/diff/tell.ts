@@ -2,7 +2,6 @@ import {printPath} from '../drift/path.ts';
 import {separated, tellSide, told, type ToldLine} from '../print/told.ts';
 import type {ChartIdentity, JsonValue} from '../record/types.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {every, type Sliced} from '../slices/slices.ts';
 import {counted} from '../text/plural.ts';
 import {diffLines} from './lines.ts';
 import {redactedObject, redactedValues, type RedactedSides} from './redacted.ts';
@@ -58,28 +57,19 @@ const titleOf = ({address, source, hook, before, after}: ObjectDiff): string => 
 	return hook ? `${name} (hook)` : name;
 };
 
-/**
-Differences in lines.
-
-@yields Every now and then: each key of a large mapping may differ.
-*/
-function * linesOf(changes: readonly DiffChange[], sidesOf: (change: DiffChange) => RedactedSides, telling: Telling): Sliced<readonly ToldLine[]> {
-	const isPause = every(10);
+/** Differences in lines. */
+function linesOf(changes: readonly DiffChange[], sidesOf: (change: DiffChange) => RedactedSides, telling: Telling): readonly ToldLine[] {
 	const lines: ToldLine[] = [];
 	for (const change of changes) {
-		if (isPause() || [change.before, change.after].some(value => isText(value))) {
-			yield null;
-		}
-
 		lines.push(...changeLines(change, sidesOf(change), telling));
 	}
 
 	return lines;
 }
 
-function * objectLines(object: ObjectDiff, telling: Telling): Sliced<readonly ToldLine[]> {
+function objectLines(object: ObjectDiff, telling: Telling): readonly ToldLine[] {
 	const sides = redactedObject(telling.redactor, object);
-	const differing = yield * linesOf(object.changes, change => sides(change), telling);
+	const differing = linesOf(object.changes, change => sides(change), telling);
 	return [
 		told(`${titleOf(object)}  ${object.state}`, 'strong', object.changes.length === 0),
 		...object.why === null ? [] : [told(`  ${object.why}`, 'bad')],
@@ -101,13 +91,13 @@ const sumLines = (title: string, sums: readonly Sum[]): ReadonlyArray<readonly T
 		]),
 	]];
 
-function * valuesLines({values}: RevisionDiff, telling: Telling): Sliced<ReadonlyArray<readonly ToldLine[]>> {
+function valuesLines({values}: RevisionDiff, telling: Telling): ReadonlyArray<readonly ToldLine[]> {
 	if (values.changes.length === 0 && values.why === null) {
 		return [];
 	}
 
 	const sides = redactedValues(telling.redactor, values);
-	const differing = yield * linesOf(values.changes, change => sides(change), telling);
+	const differing = linesOf(values.changes, change => sides(change), telling);
 	return [[
 		told(values.computed ? 'Values, the chart\'s defaults included' : 'Values of the user', 'strong'),
 		...values.why === null ? [] : [told(`  ${values.why}`, 'bad')],
@@ -132,39 +122,11 @@ export const tellDiffSummary = ({objects, equal, differs, added, removed, change
 
 /**
 What differs between two revisions, section by section: chart, images, counts of replicas and values first, then each object that is not equal with its fields before (`-`) and after (`+`). Long texts are told line by line.
-
-@yields The lines of a section, and nulls where it may stop.
 */
-export function * tellDiffSections(diff: RevisionDiff, telling: Telling): Generator<readonly ToldLine[] | null, void> {
-	yield * chartLines(diff);
-	yield * sumLines('Images', diff.images);
-	yield * sumLines('Replicas', diff.replicas);
-	const values = yield * valuesLines(diff, telling);
-	yield * values;
-	for (const object of diff.objects) {
-		if (object.state === 'equal' && object.faults.length === 0) {
-			continue;
-		}
-
-		const lines = yield * objectLines(object, telling);
-		yield lines;
-	}
-}
-
-/**
-The same in one list, with an empty line between sections.
-
-@yields Between sections, where it may stop.
-*/
-export function * tellDiff(diff: RevisionDiff, telling: Telling): Sliced<readonly ToldLine[]> {
-	const sections: Array<readonly ToldLine[]> = [];
-	for (const section of tellDiffSections(diff, telling)) {
-		if (section !== null) {
-			sections.push(section);
-		}
-
-		yield null;
-	}
-
-	return separated(sections);
-}
+export const tellDiff = (diff: RevisionDiff, telling: Telling): readonly ToldLine[] => separated([
+	...chartLines(diff),
+	...sumLines('Images', diff.images),
+	...sumLines('Replicas', diff.replicas),
+	...valuesLines(diff, telling),
+	...diff.objects.filter(({state, faults}) => state !== 'equal' || faults.length > 0).map(object => objectLines(object, telling)),
+]);

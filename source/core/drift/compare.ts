@@ -1,7 +1,6 @@
 import {groupOf} from '../manifest/address.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {every, finish, type Sliced} from '../slices/slices.ts';
 import type {FieldPath} from './path.ts';
 import type {Difference} from './difference.ts';
 import {oursOf} from './fields/ours.ts';
@@ -91,24 +90,13 @@ Compares a live object with what its release stores, and tells what is drift, wh
 
 Structural, by the schema of 1.37.2 and what `managedFields` show; needs nothing but the two objects. Values compare by their JSON type, numbers as numbers. Only what is stored is compared; live-only fields are judged by who holds them: `judgeExtra`.
 */
-export const compareObjects = (sides: Sides): Comparison => finish(compareInSlices(sides));
-
-/**
-The same in slices: an object of 1 MB takes longer than a key press may wait.
-
-@yields Where it may stop.
-*/
-export function * compareInSlices({desired, live, managers, folds, surroundings}: Sides): Sliced<Comparison> {
-	const isPause = every(50);
+export function compareObjects({desired, live, managers, folds, surroundings}: Sides): Comparison {
 	const [apiVersion, kind] = [textOf(desired, 'apiVersion'), textOf(desired, 'kind')];
 	const group = groupOf(apiVersion);
 	const proven = provenLists(managers);
 	const stored: FieldPath[] = [];
 	for (const {path} of leavesOf(desired, {group, kind, proven})) {
 		stored.push(path);
-		if (isPause()) {
-			yield null;
-		}
 	}
 
 	const ours = oursOf(managers, stored);
@@ -132,14 +120,10 @@ export function * compareInSlices({desired, live, managers, folds, surroundings}
 	}, folds);
 
 	const served = servedSecret(group, kind, desired, live);
-	const {slices, duplicates} = createWalk(ground);
+	const {walk, duplicates} = createWalk(ground);
 	const judged: Judged[] = [];
-	for (const difference of slices(served.desired, live)) {
-		if (difference === null) {
-			yield null;
-		} else {
-			judged.push(...judge(difference));
-		}
+	for (const difference of walk(served.desired, live)) {
+		judged.push(...judge(difference));
 	}
 
 	judged.push(...served.arrived.flatMap(difference => judge(difference)));

@@ -1,5 +1,5 @@
 import type {JsonValue} from '../record/types.ts';
-import {entriesOf, isList, isMapping} from '../record/json-kinds.ts';
+import {isList, isMapping} from '../record/json-kinds.ts';
 import {matchByKeys, matchByPosition, matchByValue} from './match-items.ts';
 import {listFormOf} from './merge-keys.ts';
 import type {FieldPath, Segment} from './path.ts';
@@ -22,7 +22,7 @@ The leaves of an object: values, and lists and mappings that are empty. Steps in
 export function * leavesOf(value: JsonValue, ground: Ground, path: FieldPath = [], shape: readonly string[] = []): Generator<Leaf> {
 	if (isMapping(value)) {
 		let isEmpty = true;
-		for (const [key, inner] of entriesOf(value)) {
+		for (const [key, inner] of Object.entries(value)) {
 			isEmpty = false;
 			yield * leavesOf(inner, ground, [...path, key], [...shape, key]);
 		}

@@ -1,7 +1,6 @@
 import type {Health} from '../health/types.ts';
 import {told, type ToldLine, type ToldRole} from '../print/told.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {every, finish, type Sliced} from '../slices/slices.ts';
 import {counted} from '../text/plural.ts';
 import {redactedSides} from './redacted.ts';
 import {changeLines, extraLines, foldLines} from './tell-change.ts';
@@ -29,19 +28,10 @@ export type ToldBlock = {
 
 const listed = (...parts: ReadonlyArray<string | null>): string => parts.filter(part => part !== null).join(', ');
 
-/**
-Lines of one thing after the other.
-
-@yields Every now and then.
-*/
-function * linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLine[]): Sliced<readonly ToldLine[]> {
-	const isPause = every(10);
+/** Lines of one thing after the other. */
+function linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLine[]): readonly ToldLine[] {
 	const lines: ToldLine[] = [];
 	for (const thing of things) {
-		if (isPause()) {
-			yield null;
-		}
-
 		lines.push(...tell(thing));
 	}
 
@@ -49,25 +39,12 @@ function * linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLin
 }
 
 /** How one object stands to what is stored. What is harmless and what others added is hidden, each with its reason; `unfolded` false leaves those lines out, which cost time. The redactor must have learned the live object. */
-export const driftBlock = (object: ObjectDrift, redactor: Redactor, unfolded: boolean): ToldBlock => finish(driftBlockInSlices(object, redactor, unfolded));
-
-/**
-The same in slices: an object of 1 MB is looked at for secrets as a whole.
-
-@yields Every now and then.
-*/
-export function * driftBlockInSlices(object: ObjectDrift, redactor: Redactor, unfolded: boolean): Sliced<ToldBlock> {
+export function driftBlock(object: ObjectDrift, redactor: Redactor, unfolded: boolean): ToldBlock {
 	const {address, state, why, changes, warnings, folded, extras, health} = object;
-	const isTelling = changes.some(({path}) => path.length > 0) || (unfolded && folded.length + extras.length > 0);
-	// What is redacted in slices is remembered, and the values are taken from it
-	for (const whole of isTelling ? [object.document?.value ?? null, object.live] : []) {
-		yield * redactor.slices.json(whole, []);
-	}
-
 	const sides = redactedSides(redactor, object);
-	const differing = yield * linesOf(changes, change => changeLines(change, sides));
-	const harmless = unfolded ? yield * linesOf(folded, fold => foldLines(fold, sides)) : [];
-	const added = unfolded ? yield * linesOf(extras, extra => extraLines(extra, sides)) : [];
+	const differing = linesOf(changes, change => changeLines(change, sides));
+	const harmless = unfolded ? linesOf(folded, fold => foldLines(fold, sides)) : [];
+	const added = unfolded ? linesOf(extras, extra => extraLines(extra, sides)) : [];
 	const fields = changes.filter(({path}) => path.length > 0).length;
 	return {
 		address,

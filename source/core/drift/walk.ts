@@ -1,5 +1,4 @@
 import type {JsonValue} from '../record/types.ts';
-import {every} from '../slices/slices.ts';
 import {isList, isMapping, type Mapping} from '../record/json-kinds.ts';
 import {sameValue} from '../record/same-value.ts';
 import type {Difference, Duplicate, Standing} from './difference.ts';
@@ -61,7 +60,6 @@ const difference = (spot: Spot, [stored, live]: readonly [JsonValue, JsonValue],
 /** Compares two sides of one object, and tells what differs; see `walk`. */
 export const createWalk = ({group, kind, proven}: Ground) => {
 	const duplicates: Duplicate[] = [];
-	const isPause = every(50);
 	const isKnown = rootTypeOf(group, kind) !== null;
 
 	/** Whether a stored null asks for the default: where the API has a plain value. In a custom resource it may have a default that is not known here. */
@@ -77,7 +75,7 @@ export const createWalk = ({group, kind, proven}: Ground) => {
 
 	const into = (spot: Spot, key: string): Spot => ({...spot, path: [...spot.path, key], shape: [...spot.shape, key]});
 
-	function * values(stored: JsonValue, live: JsonValue, spot: Spot, parents: readonly [JsonValue, JsonValue]): Generator<Difference | null> {
+	function * values(stored: JsonValue, live: JsonValue, spot: Spot, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
 		if (isMapping(stored) && isMapping(live)) {
 			yield * mappings(stored, live, {...spot, within: spot.within || isPiece(group, kind, spot.shape)});
 		} else if (isList(stored) && isList(live)) {
@@ -87,12 +85,8 @@ export const createWalk = ({group, kind, proven}: Ground) => {
 		}
 	}
 
-	function * mappings(stored: Mapping, live: Mapping, spot: Spot): Generator<Difference | null> {
+	function * mappings(stored: Mapping, live: Mapping, spot: Spot): Generator<Difference> {
 		for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
-			if (isPause()) {
-				yield null;
-			}
-
 			const below = into(spot, key);
 			const [want, have] = [held(stored, key), held(live, key)];
 			const [wanted, present] = [want ?? {}, have ?? {}];
@@ -126,7 +120,7 @@ export const createWalk = ({group, kind, proven}: Ground) => {
 		return {...matches, onePiece: false};
 	};
 
-	function * lists(stored: readonly JsonValue[], live: readonly JsonValue[], spot: Spot, parents: readonly [JsonValue, JsonValue]): Generator<Difference | null> {
+	function * lists(stored: readonly JsonValue[], live: readonly JsonValue[], spot: Spot, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
 		const {matches, moved, onePiece} = matchesOf(stored, live, spot);
 		if (onePiece && (stored.length === 0) !== (live.length === 0)) {
 			yield difference(spot, [stored, live], parents, 'stored');
@@ -161,18 +155,6 @@ export const createWalk = ({group, kind, proven}: Ground) => {
 		@yields Differences.
 		*/
 		* walk(stored: JsonValue, live: JsonValue): Generator<Difference> {
-			for (const step of values(stored, live, {path: [], shape: [], within: false}, [null, null])) {
-				if (step !== null) {
-					yield step;
-				}
-			}
-		},
-		/**
-		The same, with places to stop at.
-
-		@yields Differences, and nulls.
-		*/
-		* slices(stored: JsonValue, live: JsonValue): Generator<Difference | null> {
 			yield * values(stored, live, {path: [], shape: [], within: false}, [null, null]);
 		},
 	};

@@ -1,5 +1,4 @@
 import type {JsonValue} from '../record/types.ts';
-import {finish, type Sliced} from '../slices/slices.ts';
 import {type Mapping, isMapping} from '../record/json-kinds.ts';
 import {chunks, type Chunk} from './chunks.ts';
 import {gluedFaults, valueFaults, type ValueFault} from './faults.ts';
@@ -60,17 +59,16 @@ const whole = ({chunk, source, at, glued}: Reading, offset: number, rest: Rest):
 	faults: [...rest.faults, ...glued],
 });
 
-function * itemsOf(list: Mapping, reading: Reading, values: readonly ValueFault[]): Sliced<readonly ManifestDocument[]> {
+function itemsOf(list: Mapping, reading: Reading, values: readonly ValueFault[]): readonly ManifestDocument[] {
 	const items = listItems(list);
 	if (items.length === 0) {
 		return [];
 	}
 
 	const {annotations} = headOf(list);
-	const locate = yield * locator(linesOf(reading.chunk.text));
+	const locate = locator(linesOf(reading.chunk.text));
 	const documents: ManifestDocument[] = [];
 	for (const {value, path, listed, isNested} of items) {
-		yield null;
 		const faults = [...isNested ? [nestedList] : [], ...faultsOf(value)];
 		const span = locate(path);
 		const own = values.filter(({offset}) => offset >= span.start && offset < span.end).map(({fault}) => fault);
@@ -88,9 +86,9 @@ function * itemsOf(list: Mapping, reading: Reading, values: readonly ValueFault[
 	return documents;
 }
 
-function * documentsOf(chunk: Chunk): Sliced<readonly ManifestDocument[]> {
+function documentsOf(chunk: Chunk): readonly ManifestDocument[] {
 	const reading = createReading(chunk);
-	const read = yield * readDocument(chunk);
+	const read = readDocument(chunk);
 	if (!read.ok) {
 		const message = `This document is no YAML: ${read.message}.`;
 		return [whole(reading, chunk.text.search(/\S/v), {content: 'faulty', value: null, faults: [{code: 'not-yaml', message, ...reading.at(read.offset)}]})];
@@ -103,11 +101,11 @@ function * documentsOf(chunk: Chunk): Sliced<readonly ManifestDocument[]> {
 	const values = valueFaults(read, reading.at);
 	const faults = faultsOf(read.value);
 	if (faults.length > 0) {
-		return [whole(reading, read.start, {content: 'faulty', value: read.value, faults: [...headFaultsAt(yield * locator(linesOf(chunk.text)), reading, faults, []), ...values.map(({fault}) => fault)]})];
+		return [whole(reading, read.start, {content: 'faulty', value: read.value, faults: [...headFaultsAt(locator(linesOf(chunk.text)), reading, faults, []), ...values.map(({fault}) => fault)]})];
 	}
 
 	if (isMapping(read.value) && isList(read.value)) {
-		const items = yield * itemsOf(read.value, reading, values);
+		const items = itemsOf(read.value, reading, values);
 		return items.length === 0 ? [whole(reading, read.start, {content: 'empty', value: null, faults: []})] : items;
 	}
 
@@ -115,23 +113,17 @@ function * documentsOf(chunk: Chunk): Sliced<readonly ManifestDocument[]> {
 }
 
 /**
-Splits a stored manifest into its objects, in slices: a long manifest, and a long document in it, keeps nobody waiting.
+Splits a stored manifest into its objects.
 
 Faults stay with their document: one that Helm cannot build is one faulty object, and the rest is read, though Helm itself would build none of it. Lists are flattened as Helm flattens them when it builds; documents that hold comments alone come as `empty`, since Helm keeps them in the manifest.
 
 Gives the objects in the order of the manifest.
-
-@yields Between documents and between entries of their collections.
 */
-export function * manifestDocuments(manifest: string): Sliced<readonly ManifestDocument[]> {
+export function splitManifest(manifest: string): readonly ManifestDocument[] {
 	const documents: ManifestDocument[] = [];
 	for (const chunk of chunks(manifest)) {
-		yield null;
-		documents.push(...yield * documentsOf(chunk));
+		documents.push(...documentsOf(chunk));
 	}
 
 	return documents;
 }
-
-/** All documents of a stored manifest at once; see `manifestDocuments`. */
-export const splitManifest = (text: string): readonly ManifestDocument[] => finish(manifestDocuments(text));

@@ -3,8 +3,7 @@ import {redactedSides, type RedactedObject} from '../drift/redacted.ts';
 import type {Blame} from '../drift/types.ts';
 import {tellSide, told, type ToldLine} from '../print/told.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {finish, type Sliced} from '../slices/slices.ts';
-import {manifestChangeLines} from './tell-change.ts';
+import {tellManifestChange} from './tell-change.ts';
 import type {
 	Plan,
 	PlannedChange,
@@ -13,7 +12,7 @@ import type {
 	PlannedPatch,
 } from './types.ts';
 
-type Redacting = Pick<Redactor, 'json' | 'fingerprint' | 'slices'>;
+type Redacting = Pick<Redactor, 'json' | 'fingerprint'>;
 
 /** The values of an object's fields as they may be shown: `live` is what stands there, `stored` what is wanted. */
 export const redactedPlan = (redactor: Redacting, {apiVersion, kind, live, wanted}: PlannedObject): RedactedObject => redactedSides(redactor, {
@@ -36,12 +35,8 @@ const headOf = ({outcome, live, wanted}: PlannedField): string => {
 	return wanted === null ? 'removed' : (live === null ? 'added' : 'changed');
 };
 
-/**
-A field in lines.
-
-@yields Between its sides, each of which may be a long text.
-*/
-function * fieldLines(field: PlannedField, sides: RedactedObject): Sliced<readonly ToldLine[]> {
+/** A field in lines. */
+function fieldLines(field: PlannedField, sides: RedactedObject): readonly ToldLine[] {
 	const {path, live, wanted, outcome, reason, owner, taken} = field;
 	const name = printPath(path);
 	const standing = live === null
@@ -52,7 +47,6 @@ function * fieldLines(field: PlannedField, sides: RedactedObject): Sliced<readon
 			mark: '-',
 			first: true,
 		});
-	yield null;
 	return [
 		...standing,
 		...wanted === null
@@ -70,19 +64,12 @@ function * fieldLines(field: PlannedField, sides: RedactedObject): Sliced<readon
 }
 
 /** The fields of an object in lines: `-` is live, `+` is what is wanted, then what becomes of it and who holds it. The redactor must have learned the live object. */
-export const tellFields = (object: PlannedObject, redactor: Redacting): readonly ToldLine[] => finish(tellFieldsInSlices(object, redactor));
-
-function * tellFieldsInSlices(object: PlannedObject, redactor: Redacting): Sliced<readonly ToldLine[]> {
-	const {fields, live, wanted} = object;
+export function tellFields(object: PlannedObject, redactor: Redacting): readonly ToldLine[] {
+	const {fields} = object;
 	const lines: ToldLine[] = [];
-	// What is redacted in slices is remembered, and the fields are taken from it
-	for (const whole of fields.length === 0 ? [] : [live, wanted]) {
-		yield * redactor.slices.json(whole, []);
-	}
-
 	const sides = redactedPlan(redactor, object);
 	for (const field of fields) {
-		const both = yield * fieldLines(field, sides);
+		const both = fieldLines(field, sides);
 		lines.push(...both);
 	}
 
@@ -95,21 +82,16 @@ export const changeKey = ({object}: Pick<PlannedPatch, 'object'>, {path}: Pick<P
 /** A plan with the fields of its objects in lines, by address, and changed manifests by `changeKey`: redacted at their place, where a screen could not know it. */
 export type ToldPlan = Plan & {readonly told: Readonly<Record<string, readonly ToldLine[]>>};
 
-/**
-Puts the fields of a plan in lines.
-
-@yields Between objects, and within a large one.
-*/
-export function * toldPlan(plan: Plan, redactor: Redacting & Pick<Redactor, 'slices'>): Sliced<ToldPlan> {
+/** Puts the fields of a plan in lines. */
+export function toldPlan(plan: Plan, redactor: Redacting & Pick<Redactor, 'yaml'>): ToldPlan {
 	const lines: Array<readonly [string, readonly ToldLine[]]> = [];
 	for (const object of plan.objects) {
-		yield null;
-		lines.push([object.address, yield * tellFieldsInSlices(object, redactor)]);
+		lines.push([object.address, tellFields(object, redactor)]);
 	}
 
 	for (const {patch} of plan.steps) {
 		for (const change of patch?.changes ?? []) {
-			const changed = yield * manifestChangeLines(change, redactor);
+			const changed = tellManifestChange(change, redactor);
 			lines.push(...patch === null || changed === null ? [] : [[changeKey(patch, change), changed] as const]);
 		}
 	}

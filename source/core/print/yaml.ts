@@ -1,7 +1,6 @@
 import {stringify} from 'yaml';
 import {isList, isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {every, finish, type Sliced} from '../slices/slices.ts';
 import {blockHeader} from './block.ts';
 import {isOdd, printScalar, quoted, yamlOptions} from './scalar.ts';
 
@@ -25,42 +24,22 @@ const printText = (text: string): string => {
 /** What stands before a value on its line, with a blank behind it where it needs one. */
 const spaced = (head: string): string => head === '' || head.endsWith(' ') ? head : `${head} `;
 
-/** Lines of a block from one pause to the next. */
-const pauseAfter = 1000;
-
-/**
-Prints a value as YAML for people and for `kubectl` and Helm, which read YAML 1.1: a text such as `yes`, `0123`, `12:30`, `0o7` or `0b-1` is quoted, since it would come back as another type there or from a reader of YAML 1.2. Lines are not folded and nothing becomes an alias.
-
-@yields Every now and then: a value of 1 MB takes longer than a key press may wait.
-*/
-export function * printYamlInSlices(value: JsonValue): Sliced<string> {
-	const isPause = every(50);
+/** Prints a value as YAML for people and for `kubectl` and Helm, which read YAML 1.1: a text such as `yes`, `0123`, `12:30`, `0o7` or `0b-1` is quoted, since it would come back as another type there or from a reader of YAML 1.2. Lines are not folded and nothing becomes an alias. */
+export function printYaml(value: JsonValue): string {
 	const lines: string[] = [];
 
-	/**
-	Puts a value behind what stands before it on its line: `key: `, `- ` or nothing.
-
-	@yields Where it may stop.
-	*/
-	function * print(part: JsonValue, head: string, indent: string, isItem: boolean): Sliced<null> {
-		if (isPause()) {
-			yield null;
-		}
-
+	/** Puts a value behind what stands before it on its line: `key: `, `- ` or nothing. */
+	function print(part: JsonValue, head: string, indent: string, isItem: boolean): null {
 		if (isList(part)) {
-			yield * printItems(part, head, indent, isItem);
+			printItems(part, head, indent, isItem);
 		} else if (isMapping(part)) {
-			yield * printEntries(part, head, indent, isItem);
+			printEntries(part, head, indent, isItem);
 		} else {
 			const scalar = printScalar(part);
 			if (scalar === null) {
 				const [first = '', ...rest] = blockOf(part as string);
 				lines.push(`${spaced(head)}${first}`);
-				for (const [index, line] of rest.entries()) {
-					if (index % pauseAfter === 0) {
-						yield null;
-					}
-
+				for (const line of rest) {
 					lines.push(line.startsWith('  ') ? indent + line.slice(2) : line);
 				}
 			} else {
@@ -71,7 +50,7 @@ export function * printYamlInSlices(value: JsonValue): Sliced<string> {
 		return null;
 	}
 
-	function * printItems(items: readonly JsonValue[], head: string, indent: string, isItem: boolean): Sliced<null> {
+	function printItems(items: readonly JsonValue[], head: string, indent: string, isItem: boolean): null {
 		if (items.length === 0) {
 			lines.push(`${spaced(head)}[]`);
 			return null;
@@ -83,13 +62,13 @@ export function * printYamlInSlices(value: JsonValue): Sliced<string> {
 
 		for (const [index, item] of items.entries()) {
 			const before = index === 0 && isItem ? head : indent;
-			yield * print(item, `${before}- `, `${indent}  `, true);
+			print(item, `${before}- `, `${indent}  `, true);
 		}
 
 		return null;
 	}
 
-	function * printEntries(entries: Readonly<Record<string, JsonValue>>, head: string, indent: string, isItem: boolean): Sliced<null> {
+	function printEntries(entries: Readonly<Record<string, JsonValue>>, head: string, indent: string, isItem: boolean): null {
 		const keys = Object.keys(entries);
 		if (keys.length === 0) {
 			lines.push(`${spaced(head)}{}`);
@@ -106,9 +85,9 @@ export function * printYamlInSlices(value: JsonValue): Sliced<string> {
 			const name = printScalar(key) ?? quoted(key);
 			if (name.length > longestKey) {
 				lines.push(`${before}? ${name}`);
-				yield * print(inner, `${indent}: `, `${indent}  `, true);
+				print(inner, `${indent}: `, `${indent}  `, true);
 			} else {
-				yield * print(inner, `${before}${name}:`, `${indent}  `, false);
+				print(inner, `${before}${name}:`, `${indent}  `, false);
 			}
 		}
 
@@ -120,9 +99,6 @@ export function * printYamlInSlices(value: JsonValue): Sliced<string> {
 		return printText(value);
 	}
 
-	yield * print(value, '', '', false);
+	print(value, '', '', false);
 	return `${lines.join('\n')}\n`;
 }
-
-/** The same at once. */
-export const printYaml = (value: JsonValue): string => finish(printYamlInSlices(value));

@@ -1,7 +1,3 @@
-/** CRC-32 as gzip uses it (IEEE polynomial, reflected), eight bytes at a time: the plain table of one byte a step would cost as much as inflating. */
-/* eslint-disable no-bitwise -- a checksum is bits */
-import type {Sliced} from '../slices/slices.ts';
-
 const slices = 8;
 
 const makeTables = (): Uint32Array => {
@@ -54,21 +50,3 @@ export const crc32 = (bytes: Uint8Array, start = 0, end = bytes.length, before =
 
 	return ~remainder >>> 0;
 };
-
-/** Bytes of which the checksum is taken from one pause to the next. */
-const pauseAfter = 131_072;
-
-/**
-The same in slices.
-
-@yields Every now and then.
-*/
-export function * crc32InSlices(bytes: Uint8Array, start: number, end: number): Sliced<number> {
-	let checksum = 0;
-	for (let from = start; from < end; from += pauseAfter) {
-		checksum = crc32(bytes, from, Math.min(from + pauseAfter, end), checksum);
-		yield null;
-	}
-
-	return checksum;
-}

@@ -1,9 +1,8 @@
 /** The typed release out of a record's JSON. */
 import {Buffer} from 'node:buffer';
-import {finish, type Sliced} from '../slices/slices.ts';
 import type {Span} from './json-value.ts';
 import {cutBelow, deepestShown} from './nesting.ts';
-import {parseSpan} from './parse-span.ts';
+import {parseSpan} from './json-value.ts';
 import {readRelease, type ReleaseReading} from './read-release.ts';
 import type {Hook, JsonValue, Release} from './types.ts';
 import {isMapping, type Mapping} from './json-kinds.ts';
@@ -72,24 +71,22 @@ type PlainPath = (typeof plainPaths)[number];
 Takes the release out of JSON that `readRelease` found well-formed; null when it is no object (for JSON's null, Go gives an empty release without an error).
 
 A key of the wrong type counts as missing: what else could be read is worth showing. Times stay the strings that the client wrote; an empty one is Go's zero time and becomes null.
-
-@yields Between its parts, and within a long one.
 */
-export function * toRelease(bytes: Uint8Array, json: string, reading: ReleaseReading): Sliced<Release | null> {
+export function toRelease(bytes: Uint8Array, json: string, reading: ReleaseReading): Release | null {
 	if (reading.syntax !== null || !['object', 'null'].includes(reading.top)) {
 		return null;
 	}
 
-	function * parse(span: Span): Sliced<JsonValue> {
-		const value = yield * parseSpan(bytes, span);
-		return reading.depth > deepestShown ? yield * cutBelow(value, deepestShown) : value;
+	function parse(span: Span): JsonValue {
+		const value = parseSpan(bytes, span);
+		return reading.depth > deepestShown ? cutBelow(value, deepestShown) : value;
 	}
 
 	const values = new Map<string, JsonValue>();
 	for (const path of plainPaths) {
 		const span = reading.spans.get(path);
 		if (span !== undefined) {
-			values.set(path, yield * parse(span));
+			values.set(path, parse(span));
 		}
 	}
 
@@ -99,11 +96,11 @@ export function * toRelease(bytes: Uint8Array, json: string, reading: ReleaseRea
 		return typeof value === 'number' && value !== 0 ? value : null;
 	};
 
-	function * objectOf(path: string): Sliced<Mapping> {
+	function objectOf(path: string): Mapping {
 		const last = reading.spans.get(path);
 		const found: Mapping[] = [];
 		for (const span of [...reading.earlier.get(path) ?? [], ...last === undefined ? [] : [last]]) {
-			const value = yield * parse(span);
+			const value = parse(span);
 			if (isMapping(value)) {
 				found.push(value);
 			}
@@ -131,8 +128,8 @@ export function * toRelease(bytes: Uint8Array, json: string, reading: ReleaseRea
 		manifest: textOf('manifest') ?? '',
 		notes: textOf('info.notes'),
 		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
-		config: yield * objectOf('config'),
-		chartValues: yield * objectOf('chart.values'),
+		config: objectOf('config'),
+		chartValues: objectOf('chart.values'),
 		json,
 	};
 }
@@ -140,5 +137,5 @@ export function * toRelease(bytes: Uint8Array, json: string, reading: ReleaseRea
 /** Reads a release from the JSON text of a record; null when the text is no JSON object. */
 export const releaseFromJson = (json: string): Release | null => {
 	const bytes = Buffer.from(json);
-	return finish(toRelease(bytes, json, readRelease(bytes)));
+	return toRelease(bytes, json, readRelease(bytes));
 };

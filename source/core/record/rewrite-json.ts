@@ -1,9 +1,8 @@
 /** Changes single values in the text of a JSON document and leaves every other byte alone: number lexemes, unknown keys, their order, blanks, time strings. */
 import {Buffer} from 'node:buffer';
-import {finish} from '../slices/slices.ts';
 import {toGoJson} from './go-json.ts';
 import {createJsonCursor, jsonBytes, skipSpace} from './json-cursor.ts';
-import {eachElement, eachMember, skipValueInSlices, type Span} from './json-value.ts';
+import {eachElement, eachMember, skipValue, type Span} from './json-value.ts';
 import {foldKey, releaseShape, type Shape} from './release-shape.ts';
 import type {JsonValue} from './types.ts';
 
@@ -25,12 +24,12 @@ const membersAt = (bytes: Uint8Array, start: number): readonly Member[] | null =
 	}
 
 	const members: Member[] = [];
-	const isRead = finish(eachMember(cursor, function * (key) {
+	const isRead = eachMember(cursor, (key) => {
 		const valueStart = cursor.position;
-		const isValue = yield * skipValueInSlices(cursor);
+		const isValue = skipValue(cursor);
 		members.push({key, start: valueStart, end: cursor.position});
 		return isValue;
-	}));
+	});
 	if (!isRead) {
 		throw new TypeError(`No JSON: byte ${cursor.fault?.offset ?? 0}`);
 	}
@@ -85,12 +84,12 @@ const elementAt = (bytes: Uint8Array, start: number, index: string): Span | null
 	const cursor = createJsonCursor(bytes);
 	cursor.position = start;
 	let found: Span | null = null;
-	finish(eachElement(cursor, function * (at) {
+	eachElement(cursor, (at) => {
 		const elementStart = cursor.position;
-		const isValue = yield * skipValueInSlices(cursor);
+		const isValue = skipValue(cursor);
 		found = String(at) === index ? {start: elementStart, end: cursor.position} : found;
 		return isValue;
-	}));
+	});
 	return found;
 };
 

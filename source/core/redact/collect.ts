@@ -1,4 +1,3 @@
-import type {Sliced} from '../slices/slices.ts';
 import {secretsInSecret, secretsInText} from './inner-secrets.ts';
 import {pathInObject, root, type Place} from './place.ts';
 import type {Tree} from './tree.ts';
@@ -31,16 +30,11 @@ const isName = (place: Place): boolean => {
 /** Words that stand under a secret-like name by the dozen; only a Secret's own value of this form is looked for everywhere. */
 const isNoWord = (value: string): boolean => !/^\p{Letter}{1,15}$/v.test(value);
 
-/**
-Collects what a document teaches.
-
-@yields Between its scalars.
-*/
-export function * collect(tree: Tree, path: readonly string[] = []): Sliced<Lesson> {
+/** Collects what a document teaches. */
+export function collect(tree: Tree, path: readonly string[] = []): Lesson {
 	const secrets: string[] = [];
 	const names: string[] = [];
 	for (const [leaf, place] of leaves(tree, root(path))) {
-		yield null;
 		if (isName(place)) {
 			names.push(leaf.text);
 		}
@@ -49,7 +43,7 @@ export function * collect(tree: Tree, path: readonly string[] = []): Sliced<Less
 		if (verdict.act === 'hide') {
 			secrets.push(...[verdict.secret].filter(secret => verdict.why === 'data' || isNoWord(secret)), ...secretsInSecret(verdict.secret).filter(isNoWord));
 		} else if (verdict.act === 'text') {
-			const found = yield * secretsInText(leaf.text);
+			const found = secretsInText(leaf.text);
 			secrets.push(...found.filter(isNoWord));
 		}
 	}

@@ -1,4 +1,3 @@
-import type {Sliced} from '../slices/slices.ts';
 import {findAssignments} from './assignments.ts';
 import {findOnCommands} from './command-secrets.ts';
 import {findDumpedData} from './dumped-objects.ts';
@@ -20,9 +19,6 @@ export type Knowledge = {
 	readonly isVouched: (text: string) => boolean;
 	readonly vouch: (text: string) => void;
 };
-
-/** UTF-16 units of a text from which on it is worth to stop between two searches; most texts are a few words. */
-const long = 4096;
 
 const fingerprints = new RegExp(fingerprintPattern.source, 'gv');
 
@@ -54,18 +50,10 @@ const withoutFingerprints = (text: string, spans: readonly Span[]): Span[] => te
 	? spans.flatMap(span => outsideFingerprints(text, span))
 	: [...spans];
 
-/**
-Secrets known or told by their own form. For places whose values are names or digests.
-
-@yields Between one look at the whole text and the next.
-*/
-export function * findSure(text: string, {known, kept}: Knowledge): Sliced<Span[]> {
+/** Secrets known or told by their own form. For places whose values are names or digests. */
+export function findSure(text: string, {known, kept}: Knowledge): Span[] {
 	const spans = known.find(text).filter(({start, end}) => !kept.covers(text, start, end));
 	for (const find of [findTokens, findPemBlocks, findInUrls]) {
-		if (text.length > long) {
-			yield null;
-		}
-
 		for (const span of find(text)) {
 			spans.push(span);
 		}
@@ -74,37 +62,21 @@ export function * findSure(text: string, {known, kept}: Knowledge): Sliced<Span[
 	return withoutFingerprints(text, spans);
 }
 
-/**
-A search that cannot be cut.
-
-@yields Before it, where the text is long.
-*/
-function * whole(text: string, find: (text: string) => readonly Span[]): Sliced<readonly Span[]> {
-	if (text.length > long) {
-		yield null;
-	}
-
+/** A search that cannot be cut. */
+function whole(text: string, find: (text: string) => readonly Span[]): readonly Span[] {
 	return find(text);
 }
 
-/**
-Random-looking words that are neither names nor ids.
-
-@yields Every now and then.
-*/
-function * unexplained(text: string, {kept, isVouched}: Knowledge): Sliced<readonly Span[]> {
-	const found = yield * findRandomTokens(text);
+/** Random-looking words that are neither names nor ids. */
+function unexplained(text: string, {kept, isVouched}: Knowledge): readonly Span[] {
+	const found = findRandomTokens(text);
 	return found.filter(({start, end, secret}) => !isVouched(secret) && !kept.covers(text, start, end));
 }
 
-/**
-Every secret in a text of any kind: a line, a message, a log, a config file.
-
-@yields Every now and then.
-*/
-export function * findSecrets(text: string, knowledge: Knowledge): Sliced<Span[]> {
+/** Every secret in a text of any kind: a line, a message, a log, a config file. */
+export function findSecrets(text: string, knowledge: Knowledge): Span[] {
 	const {kept} = knowledge;
-	const spans = yield * findSure(text, knowledge);
+	const spans = findSure(text, knowledge);
 	for (const find of [
 		findAssignments(text, name => kept.has(name)),
 		whole(text, findOnCommands),
@@ -112,7 +84,7 @@ export function * findSecrets(text: string, knowledge: Knowledge): Sliced<Span[]
 		whole(text, findDumpedData),
 		findSecretLines(text),
 	]) {
-		for (const span of yield * find) {
+		for (const span of find) {
 			spans.push(span);
 		}
 	}
@@ -120,11 +92,7 @@ export function * findSecrets(text: string, knowledge: Knowledge): Sliced<Span[]
 	return withoutFingerprints(text, spans);
 }
 
-/**
-The data of Secrets by lines alone, for what a parser understood otherwise than a reader does.
-
-@yields Every now and then.
-*/
-export function * findSecretData(text: string): Sliced<Span[]> {
-	return withoutFingerprints(text, yield * findSecretLines(text));
+/** The data of Secrets by lines alone, for what a parser understood otherwise than a reader does. */
+export function findSecretData(text: string): Span[] {
+	return withoutFingerprints(text, findSecretLines(text));
 }

@@ -1,5 +1,4 @@
 import type {JsonValue} from '../record/types.ts';
-import type {Sliced} from '../slices/slices.ts';
 import {documentsOf} from './documents.ts';
 import {findSecretData, findSecrets, findSure, type Knowledge} from './find-spans.ts';
 import {treeOfJson, replaceInJson} from './json-tree.ts';
@@ -15,9 +14,9 @@ import {leaves} from './walk.ts';
 /** Redaction by structure and by text, each using the other: a manifest holds config files, which hold JSON. */
 export type Inner = {
 	/** A text of any kind, with the YAML or JSON that it may be. As many lines come out as went in. */
-	readonly text: (text: string) => Sliced<string>;
-	readonly yaml: (text: string) => Sliced<string>;
-	readonly json: (value: JsonValue, path: readonly string[]) => Sliced<JsonValue>;
+	readonly text: (text: string) => string;
+	readonly yaml: (text: string) => string;
+	readonly json: (value: JsonValue, path: readonly string[]) => JsonValue;
 };
 
 /** The deepest that texts are looked for inside of texts. */
@@ -37,15 +36,11 @@ const isYaml = (text: string): boolean => text.includes('\n') && keyLine.test(te
 /** The most often that a text is looked at again because it changed. */
 const rounds = 4;
 
-/**
-Looks at a text until that changes nothing, so that redacting twice is redacting once: a name may only show when what stood before it is hidden.
-
-@yields Where it may stop.
-*/
-function * untilStable(text: string, look: (text: string) => Sliced<string>): Sliced<string> {
+/** Looks at a text until that changes nothing, so that redacting twice is redacting once: a name may only show when what stood before it is hidden. */
+function untilStable(text: string, look: (text: string) => string): string {
 	let before = text;
 	for (let round = 0; round < rounds; round++) {
-		const after = yield * look(before);
+		const after = look(before);
 		if (after === before) {
 			break;
 		}
@@ -66,11 +61,11 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 		}
 	};
 
-	function * cover(text: string): Sliced<string> {
-		return coverSpans(text, yield * findSecrets(text, knowledge), fingerprint);
+	function cover(text: string): string {
+		return coverSpans(text, findSecrets(text, knowledge), fingerprint);
 	}
 
-	function * changeOf(leaf: Leaf, place: Place, depth: number): Sliced<Change> {
+	function changeOf(leaf: Leaf, place: Place, depth: number): Change {
 		const verdict = judge(leaf, place, isKept);
 		switch (verdict.act) {
 			case 'keep': {
@@ -83,7 +78,7 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 			}
 
 			case 'sure': {
-				const text = coverSpans(leaf.text, yield * findSure(leaf.text, knowledge), fingerprint);
+				const text = coverSpans(leaf.text, findSure(leaf.text, knowledge), fingerprint);
 				if (text !== leaf.text) {
 					return {change: 'text', text};
 				}
@@ -93,7 +88,7 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 			}
 
 			case 'text': {
-				const text = yield * inside(leaf.text, depth);
+				const text = inside(leaf.text, depth);
 				return text === leaf.text ? unchanged : {change: 'text', text};
 			}
 		}
@@ -105,21 +100,21 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 	});
 
 	/** A text, first by its structure where it has one, then as it stands. */
-	const inside = (text: string, depth: number): Sliced<string> => untilStable(text, function * (before) {
-		const hasStructure = before.length > 4 && depth <= deepest && (isJson(before) || isYaml(before)) && (yield * needsLook(before, knowledge));
-		return yield * cover(hasStructure ? yield * documents(before, depth + 1) : before);
+	const inside = (text: string, depth: number): string => untilStable(text, (before) => {
+		const hasStructure = before.length > 4 && depth <= deepest && (isJson(before) || isYaml(before)) && needsLook(before, knowledge);
+		return cover(hasStructure ? documents(before, depth + 1) : before);
 	});
 
-	function * documents(text: string, depth: number): Sliced<string> {
+	function documents(text: string, depth: number): string {
 		let redacted = '';
 		for (const part of documentsOf(text)) {
-			redacted += yield * untilStable(part, function * (before) {
-				if (!(yield * needsLook(before, knowledge))) {
+			redacted += untilStable(part, (before) => {
+				if (!needsLook(before, knowledge)) {
 					return before;
 				}
 
-				const {text: whole, isBroken} = yield * redactYaml(before, lookAt(depth));
-				return isBroken ? yield * cover(before) : coverSpans(whole, yield * findSecretData(whole), fingerprint);
+				const {text: whole, isBroken} = redactYaml(before, lookAt(depth));
+				return isBroken ? cover(before) : coverSpans(whole, findSecretData(whole), fingerprint);
 			});
 		}
 
@@ -129,17 +124,16 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 	return {
 		text: text => inside(text, 0),
 		yaml: text => documents(text, 0),
-		* json(value, path) {
+		json(value, path) {
 			const replacements = new Map<number, string>();
-			for (const [leaf, place] of leaves(yield * treeOfJson(value), root(path))) {
-				yield null;
-				const change = yield * changeOf(leaf, place, 0);
+			for (const [leaf, place] of leaves(treeOfJson(value), root(path))) {
+				const change = changeOf(leaf, place, 0);
 				if (change.change !== 'none') {
 					replacements.set(leaf.id, change.change === 'cover' ? change.fingerprint : change.text);
 				}
 			}
 
-			return yield * replaceInJson(value, replacements);
+			return replaceInJson(value, replacements);
 		},
 	};
 };

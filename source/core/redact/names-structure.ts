@@ -1,4 +1,3 @@
-import {every, type Sliced} from '../slices/slices.ts';
 import {secretNames} from './names-in-text.ts';
 import {endOf} from './value-start.ts';
 
@@ -10,19 +9,10 @@ const nextItem = /\\{0,7}["']\s{0,8},|["']?\r?\n[\t ]*-/vy;
 const isNamed = /(?:name|key|header|parameter|variable)["']?[\t ]{0,8}:[\t ]{0,8}["']?$/iv;
 const comesFromElsewhere = /["']?[\t ]*\r?\n[\t ]*valueFrom/vy;
 
-/**
-Whether a text holds a name that concerns more than the value right behind it, which a structure alone tells.
-
-@yields Between its names.
-*/
-export function * namesStructure(text: string): Sliced<boolean> {
+/** Whether a text holds a name that concerns more than the value right behind it, which a structure alone tells. */
+export function namesStructure(text: string): boolean {
 	const hasValues = /value["']?\s{0,8}:/iv.test(text);
-	const isPause = every(100);
 	for (const {start, end, found} of secretNames(text)) {
-		if (isPause()) {
-			yield null;
-		}
-
 		if (found === 'none') {
 			continue;
 		}

@@ -1,4 +1,3 @@
-import type {Sliced} from '../slices/slices.ts';
 import {type Place, root} from './place.ts';
 import {coverOf} from './spans.ts';
 import type {Leaf} from './tree.ts';
@@ -13,9 +12,9 @@ export type Change =
 
 /** How scalars and comments are looked at. */
 export type Look = {
-	readonly scalar: (leaf: Leaf, place: Place) => Sliced<Change>;
+	readonly scalar: (leaf: Leaf, place: Place) => Change;
 	/** Gives a text of as many lines. */
-	readonly text: (text: string) => Sliced<string>;
+	readonly text: (text: string) => string;
 };
 
 type Edit = {readonly start: number; readonly end: number; readonly replacement: string};
@@ -36,12 +35,8 @@ const coverEdit = (text: string, {start, end, style}: Scalar, fingerprint: strin
 	return {start: start + quotes, end: end - quotes, replacement: coverOf(text.slice(start + quotes, end - quotes), fingerprint)};
 };
 
-/**
-Looks at the lines of a block scalar without their indentation, and puts it back.
-
-@yields Where it may stop.
-*/
-function * blockEdit(text: string, {start, end}: Scalar, look: Look['text']): Sliced<Edit> {
+/** Looks at the lines of a block scalar without their indentation, and puts it back. */
+function blockEdit(text: string, {start, end}: Scalar, look: Look['text']): Edit {
 	const lines = text.slice(start, end).split('\n');
 	let margin = Infinity;
 
@@ -50,7 +45,7 @@ function * blockEdit(text: string, {start, end}: Scalar, look: Look['text']): Sl
 	}
 
 	const inner = lines.map(line => line.slice(margin)).join('\n');
-	const looked = yield * look(inner);
+	const looked = look(inner);
 	const changed = looked.split('\n');
 	return {start, end, replacement: lines.map((line, index) => line.slice(0, margin) + (changed[index] ?? '')).join('\n')};
 }
@@ -74,24 +69,16 @@ const flowEdit = (text: string, {start, end, style}: Scalar, before: string, cha
 	}
 };
 
-/**
-A flow scalar over several lines is looked at as it stands in its source, so that it keeps them; where only its text without breaks gives a secret away, that stands on the first.
-
-@yields Where it may stop.
-*/
-function * foldedEdit(text: string, {start, end, style}: Scalar, changed: string, look: Look['text']): Sliced<Edit> {
+/** A flow scalar over several lines is looked at as it stands in its source, so that it keeps them; where only its text without breaks gives a secret away, that stands on the first. */
+function foldedEdit(text: string, {start, end, style}: Scalar, changed: string, look: Look['text']): Edit {
 	const quotes = style === 'plain' ? 0 : 1;
 	const source = text.slice(start + quotes, end - quotes);
-	const seen = yield * look(source);
+	const seen = look(source);
 	return {start: start + quotes, end: end - quotes, replacement: seen === source ? coverOf(source, changed.replaceAll('\n', ' ')) : seen};
 }
 
-/**
-The edit of a scalar; null for none.
-
-@yields Where it may stop.
-*/
-function * editOf(text: string, look: Look, scalar: Scalar, {leaf, change}: {readonly leaf: Leaf; readonly change: Change}): Sliced<Edit | null> {
+/** The edit of a scalar; null for none. */
+function editOf(text: string, look: Look, scalar: Scalar, {leaf, change}: {readonly leaf: Leaf; readonly change: Change}): Edit | null {
 	if (change.change === 'none') {
 		return null;
 	}
@@ -101,25 +88,20 @@ function * editOf(text: string, look: Look, scalar: Scalar, {leaf, change}: {rea
 	}
 
 	if (scalar.style === 'block') {
-		return yield * blockEdit(text, scalar, look.text);
+		return blockEdit(text, scalar, look.text);
 	}
 
-	return text.slice(scalar.start, scalar.end).includes('\n') ? yield * foldedEdit(text, scalar, change.text, look.text) : flowEdit(text, scalar, leaf.text, change.text);
+	return text.slice(scalar.start, scalar.end).includes('\n') ? foldedEdit(text, scalar, change.text, look.text) : flowEdit(text, scalar, leaf.text, change.text);
 }
 
-/**
-Redacts a YAML text; every line stays where it is. `isBroken` says that it does not parse, and that some of it was not understood.
-
-@yields Where it may stop.
-*/
-export function * redactYaml(text: string, look: Look, path: readonly string[] = []): Sliced<{readonly text: string; readonly isBroken: boolean}> {
-	const {documents, scalars, comments, isBroken} = yield * readYaml(text);
+/** Redacts a YAML text; every line stays where it is. `isBroken` says that it does not parse, and that some of it was not understood. */
+export function redactYaml(text: string, look: Look, path: readonly string[] = []): {readonly text: string; readonly isBroken: boolean} {
+	const {documents, scalars, comments, isBroken} = readYaml(text);
 	const edits: Edit[] = [];
 	for (const document of documents) {
 		for (const [leaf, place] of leaves(document, root(path))) {
-			yield null;
 			const scalar = scalars[leaf.id];
-			const edit = scalar === undefined ? null : yield * editOf(text, look, scalar, {leaf, change: yield * look.scalar(leaf, place)});
+			const edit = scalar === undefined ? null : editOf(text, look, scalar, {leaf, change: look.scalar(leaf, place)});
 			if (edit !== null) {
 				edits.push(edit);
 			}
@@ -128,7 +110,7 @@ export function * redactYaml(text: string, look: Look, path: readonly string[] =
 
 	for (const {start, end} of comments) {
 		const comment = text.slice(start, end);
-		const changed = yield * look.text(comment);
+		const changed = look.text(comment);
 		if (changed !== comment) {
 			edits.push({start, end, replacement: changed});
 		}

@@ -1,4 +1,3 @@
-import {every, type Sliced} from '../slices/slices.ts';
 import {textOfBase64} from './base64.ts';
 import {isCoverText, isWordy} from './plain-values.ts';
 import type {Span} from './spans.ts';
@@ -32,18 +31,10 @@ const readLine = (text: string, start: number): Line => {
 	};
 };
 
-/** Lines from one pause to the next. */
-const pauseAfter = 200;
-
-function * linesOf(text: string, offset: number): Sliced<Line[]> {
-	const isPause = every(pauseAfter);
+function linesOf(text: string, offset: number): Line[] {
 	const lines: Line[] = [];
 	let start = offset;
 	for (const line of text.split('\n')) {
-		if (isPause()) {
-			yield null;
-		}
-
 		lines.push(readLine(line.endsWith('\r') ? line.slice(0, -1) : line, start));
 		start += line.length + 1;
 	}
@@ -123,13 +114,8 @@ const endsData = (line: Line, column: number, isMixed: boolean): boolean => {
 	return !isBlank(line) && margin <= column && (isMixed || (line.key !== null && fields.has(line.key)));
 };
 
-/**
-The values under a `data:` line.
-
-@yields Every now and then.
-*/
-function * spansBelow(lines: readonly Line[], at: number, isMixed: boolean): Sliced<Span[]> {
-	const isPause = every(pauseAfter);
+/** The values under a `data:` line. */
+function spansBelow(lines: readonly Line[], at: number, isMixed: boolean): Span[] {
 	const spans: Span[] = [];
 	const head = lines[at];
 	if (head === undefined) {
@@ -154,22 +140,14 @@ function * spansBelow(lines: readonly Line[], at: number, isMixed: boolean): Sli
 			break;
 		}
 
-		if (isPause()) {
-			yield null;
-		}
-
 		spans.push(...spansOf(line, valueOn(line), encoded));
 	}
 
 	return spans;
 }
 
-/**
-The data in one document that holds a Secret.
-
-@yields Every now and then.
-*/
-function * spansOfDocument(lines: readonly Line[]): Sliced<Span[]> {
+/** The data in one document that holds a Secret. */
+function spansOfDocument(lines: readonly Line[]): Span[] {
 	const isMixed = lines.some(line => (kindOn(line) ?? 'Secret') !== 'Secret');
 	const spans: Span[] = [];
 	for (const [index, line] of lines.entries()) {
@@ -177,9 +155,8 @@ function * spansOfDocument(lines: readonly Line[]): Sliced<Span[]> {
 			continue;
 		}
 
-		yield null;
 		const kind = isMixed ? kindBeside(lines, index, -1) ?? kindBeside(lines, index, 1) : null;
-		for (const span of (kind ?? 'Secret') === 'Secret' ? yield * spansBelow(lines, index, isMixed) : []) {
+		for (const span of (kind ?? 'Secret') === 'Secret' ? spansBelow(lines, index, isMixed) : []) {
 			spans.push(span);
 		}
 	}
@@ -194,10 +171,8 @@ export const mentionsSecret = (text: string): boolean => /^[\t \-]*["']?kind["']
 The data of Secrets in lines of YAML that need not parse: a broken manifest, or one inside of other text.
 
 A `data:` whose object does not tell its kind is hidden as soon as the document holds any Secret.
-
-@yields Every now and then.
 */
-export function * findSecretLines(text: string): Sliced<Span[]> {
+export function findSecretLines(text: string): Span[] {
 	if (!mentionsSecret(text)) {
 		return [];
 	}
@@ -206,7 +181,7 @@ export function * findSecretLines(text: string): Sliced<Span[]> {
 	let offset = 0;
 	for (const document of text.split(/(?<=\n)(?=---)/v)) {
 		const anchors = anchorsIn(document);
-		const found = mentionsSecret(document) ? yield * spansOfDocument(yield * linesOf(document, offset)) : [];
+		const found = mentionsSecret(document) ? spansOfDocument(linesOf(document, offset)) : [];
 		// An alias of nothing is a value that a break in the YAML made one
 		for (const span of found) {
 			if (text[span.start] !== '*' || !anchors.has(text.slice(span.start + 1, span.end))) {

@@ -1,5 +1,4 @@
 import {CST, Lexer, Parser} from 'yaml';
-import {every, type Sliced} from '../slices/slices.ts';
 import type {Leaf, Tree} from './tree.ts';
 
 /** A scalar in a YAML text: where it is, and how it is written. */
@@ -64,7 +63,6 @@ export const anchorsIn = (text: string): ReadonlySet<string> => new Set(Array.fr
 const createReader = (anchors: ReadonlySet<string>) => {
 	const scalars: Scalar[] = [];
 	const comments: Scalar[] = [];
-	const isPause = every(50);
 	let isBroken = false;
 	let depth = 0;
 
@@ -101,13 +99,13 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		return {type: 'leaf', text, kind: kindOf(text, style), id: scalars.length - 1};
 	};
 
-	function * keyOf(token: CST.Token | null | undefined): Sliced<string> {
+	function keyOf(token: CST.Token | null | undefined): string {
 		if (token === null || token === undefined) {
 			return '';
 		}
 
 		if (CST.isCollection(token)) {
-			yield * read(token);
+			read(token);
 			return '';
 		}
 
@@ -117,25 +115,17 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		return key?.value ?? '';
 	}
 
-	/**
-	The items of a mapping or list; a list may hold pairs without braces.
-
-	@yields Between them.
-	*/
-	function * readItems(items: readonly Item[], isMap: boolean): Sliced<Tree> {
+	/** The items of a mapping or list; a list may hold pairs without braces. */
+	function readItems(items: readonly Item[], isMap: boolean): Tree {
 		const entries: Array<readonly [string, Tree]> = [];
 		for (const item of items) {
-			if (isPause()) {
-				yield null;
-			}
-
 			note(item.start);
 			note(item.sep);
 			isBroken ||= isMisplaced(item);
 			const hasKey = item.key !== undefined || item.sep !== undefined;
 			isBroken ||= isMap && !hasKey && item.value !== undefined;
-			const key = yield * keyOf(item.key);
-			const value = item.value === undefined ? empty : yield * read(item.value);
+			const key = keyOf(item.key);
+			const value = item.value === undefined ? empty : read(item.value);
 			if (hasKey && !isMap) {
 				entries.push(['', {type: 'map', entries: [[key, value]]}]);
 			} else if (hasKey || item.value !== undefined) {
@@ -146,20 +136,20 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		return isMap ? {type: 'map', entries} : {type: 'list', items: entries.map(([, value]) => value)};
 	}
 
-	function * readFlow(token: CST.FlowCollection): Sliced<Tree> {
+	function readFlow(token: CST.FlowCollection): Tree {
 		note(token.end);
 		isBroken ||= token.end.every(({type}) => type !== 'flow-map-end' && type !== 'flow-seq-end');
-		return yield * readItems(token.items, token.start.type === 'flow-map-start');
+		return readItems(token.items, token.start.type === 'flow-map-start');
 	}
 
-	function * read(token: CST.Token): Sliced<Tree> {
+	function read(token: CST.Token): Tree {
 		depth++;
-		const tree = depth > deepest ? giveUp() : yield * readToken(token);
+		const tree = depth > deepest ? giveUp() : readToken(token);
 		depth--;
 		return tree;
 	}
 
-	function * readToken(token: CST.Token): Sliced<Tree> {
+	function readToken(token: CST.Token): Tree {
 		switch (token.type) {
 			case 'alias':
 			case 'scalar':
@@ -171,11 +161,11 @@ const createReader = (anchors: ReadonlySet<string>) => {
 
 			case 'block-map':
 			case 'block-seq': {
-				return yield * readItems(token.items, token.type === 'block-map');
+				return readItems(token.items, token.type === 'block-map');
 			}
 
 			case 'flow-collection': {
-				return yield * readFlow(token);
+				return readFlow(token);
 			}
 
 			default: {
@@ -184,11 +174,11 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		}
 	}
 
-	function * readTop(token: CST.Token): Sliced<Tree> {
+	function readTop(token: CST.Token): Tree {
 		if (token.type === 'document') {
 			note(token.start);
 			note(token.end);
-			const tree = token.value === undefined ? empty : yield * read(token.value);
+			const tree = token.value === undefined ? empty : read(token.value);
 			// A text that is one scalar is YAML by chance.
 			isBroken ||= tree.type === 'leaf';
 			return tree;
@@ -207,33 +197,21 @@ The tokens of a text; a null where it may stop.
 
 @yields Tokens, and nulls.
 */
-function * tokensOf(text: string): Generator<CST.Token | null, void> {
+function * tokensOf(text: string): Generator<CST.Token, void> {
 	const parser = new Parser();
-	const isPause = every(50);
 	for (const piece of new Lexer().lex(text)) {
 		yield * parser.next(piece);
-		if (isPause()) {
-			yield null;
-		}
 	}
 
 	yield * parser.end();
 }
 
-/**
-Reads YAML without composing it: a manifest that Helm accepted may hold duplicate keys and unknown tags, and one that it did not is shown too.
-
-@yields Where it may stop.
-*/
-export function * readYaml(text: string): Sliced<ReadYaml> {
+/** Reads YAML without composing it: a manifest that Helm accepted may hold duplicate keys and unknown tags, and one that it did not is shown too. */
+export function readYaml(text: string): ReadYaml {
 	const reader = createReader(anchorsIn(text));
 	const documents: Tree[] = [];
 	for (const token of tokensOf(text)) {
-		if (token === null) {
-			yield null;
-		} else {
-			documents.push(yield * reader.readTop(token));
-		}
+		documents.push(reader.readTop(token));
 	}
 
 	return {documents, ...reader.result()};

@@ -1,31 +1,23 @@
 import {manifestObjects, type ManifestObject} from '../manifest/objects.ts';
-import {manifestDocuments} from '../manifest/split.ts';
+import {splitManifest} from '../manifest/split.ts';
 import {compareManifests, type ManifestChanges} from '../manifest/compare-manifests.ts';
 import type {Release} from '../record/types.ts';
-import {finish, type Sliced} from '../slices/slices.ts';
 
 // Several rows ask for the same manifests, and a release that was read never changes
 const placed = new WeakMap<Release, readonly ManifestObject[]>();
 
-/**
-The objects of a stored manifest, placed without a cluster. A release is read once; whoever must not keep a key press waiting does it before the rows ask.
-
-@yields Where it may stop.
-*/
-export function * placeObjects(release: Release): Sliced<readonly ManifestObject[]> {
+/** The objects of a stored manifest, placed without a cluster. Cached per release. */
+export function objectsOf(release: Release): readonly ManifestObject[] {
 	const before = placed.get(release);
 	if (before !== undefined) {
 		return before;
 	}
 
-	const documents = yield * manifestDocuments(release.manifest);
+	const documents = splitManifest(release.manifest);
 	const objects = manifestObjects(documents, release.namespace ?? '', null);
 	placed.set(release, objects);
 	return objects;
 }
-
-/** The same at once. */
-export const objectsOf = (release: Release): readonly ManifestObject[] => finish(placeObjects(release));
 
 const compared = new WeakMap<Release, WeakMap<Release, ManifestChanges>>();
 

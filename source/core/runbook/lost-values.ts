@@ -1,5 +1,5 @@
 import {sameValue} from '../record/same-value.ts';
-import {entriesOf, isMapping} from '../record/json-kinds.ts';
+import {isMapping} from '../record/json-kinds.ts';
 import {valueAt} from '../drift/fields/steps.ts';
 import {computedValues} from '../record/computed-values.ts';
 import type {JsonValue, Release} from '../record/types.ts';
@@ -36,7 +36,7 @@ const gone = (before: JsonValue, after: JsonValue, above: Way | null, paths: Arr
 		return;
 	}
 
-	for (const [key, value] of entriesOf(before)) {
+	for (const [key, value] of Object.entries(before)) {
 		if (!Object.hasOwn(after, key)) {
 			paths.push(...leavesOf(value, [...joined(above), key]));
 		} else if (isMapping(value)) {

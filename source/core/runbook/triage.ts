@@ -1,16 +1,10 @@
-import {deployedRevision, lastRevision, revisionByNumber} from '../ledger/believed.ts';
+import {revisionByNumber} from '../ledger/believed.ts';
 import {isIgnoredWhole} from '../drift/ignore/ignore-fold.ts';
 import {firstDifference} from '../ledger/compare.ts';
-import type {History} from '../ledger/types.ts';
-import type {Release} from '../record/types.ts';
-import {finish, type Sliced} from '../slices/slices.ts';
-import {newestCompleted, readOf} from './base.ts';
-import {placeObjects} from './dropped-objects.ts';
 import {guardElsewhere, guardOwners} from './guards.ts';
 import {joinLog} from './log-join.ts';
 import {circumstances, companions, leading, severities, symptoms} from './precedence.ts';
 import {recommendTarget} from './recommend.ts';
-import {compareConfigs} from './same-config.ts';
 import {guardTaken} from './taken.ts';
 import {rows} from './rows.ts';
 import type {Facts, Finding, Triage} from './types.ts';
@@ -28,16 +22,6 @@ const weightOf = ({row, severity}: Finding, facts: Facts): number => {
 	const stops = row === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
 	return stops || leading.includes(row) ? -1 : (companions.includes(row) ? severities.length : severities.indexOf(severity));
 };
-
-/** UTF-16 units of a manifest whose reading takes longer than a key press may wait. */
-const long = 65_536;
-
-/** The revisions whose manifests rows compare, where these are long: the last one, what it took the place of, and what may be gone back to. */
-const longReleases = (history: History): readonly Release[] => [
-	readOf(lastRevision(history)),
-	readOf(deployedRevision(history)),
-	newestCompleted(history),
-].flatMap(read => read !== null && read.release.manifest.length > long ? [read.release] : []);
 
 /** Live objects in numbers. */
 const liveCounts = ({drift}: Facts): Triage['live'] => {
@@ -61,22 +45,9 @@ What is wrong with a release and what to do: every row of the runbook asked, sym
 
 The way out that is recommended is the first finding's; null where the answer is to do nothing, or cannot be told. Pure: the same facts give the same value, which the terminal UI, `triage` and a report all show.
 */
-export const triage = (facts: Facts): Triage => finish(triageInSlices(facts));
-
-/**
-The same in slices: rows read manifests, of which long ones are read before.
-
-@yields Between rows, and while manifests are read.
-*/
-export function * triageInSlices(facts: Facts): Sliced<Triage> {
-	for (const release of longReleases(facts.history)) {
-		yield * placeObjects(release);
-	}
-
-	yield * compareConfigs(facts.history);
+export function triage(facts: Facts): Triage {
 	const found: Finding[] = [];
 	for (const row of rows) {
-		yield null;
 		const finding = row.judge(facts);
 		if (finding !== null) {
 			found.push(finding);

@@ -1,5 +1,5 @@
 import {
-	driftBlockInSlices,
+	driftBlock,
 	healthRank,
 	liveBlock,
 	toldFirst,
@@ -9,38 +9,16 @@ import {tellReady, unknownLines} from '../../core/drift/tell.ts';
 import {tellRules} from '../../core/drift/ignore/tell-rules.ts';
 import type {ObjectDrift} from '../../core/drift/types.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
-import type {Sliced} from '../../core/slices/slices.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
-import {inSlices} from '../../use-cases/give-way.ts';
 import {driftOfHistory} from '../../use-cases/inspect-drift.ts';
 import {lookOnce} from '../../use-cases/look-once.ts';
 import {inside} from '../../use-cases/progress.ts';
 import type {DriftText, ObjectBlock, Uses} from '../state/effect.ts';
 
-/**
-Each object in lines, with its place among all.
-
-@yields Between two, and where telling one does.
-*/
-function * blocksOf(objects: readonly ObjectDrift[], tell: (object: ObjectDrift) => Sliced<ToldBlock>): Sliced<readonly ObjectBlock[]> {
-	const blocks: ObjectBlock[] = [];
-	for (const [index, object] of objects.entries()) {
-		yield null;
-		blocks.push({...yield * tell(object), object: index});
-	}
-
-	return blocks;
-}
-
-/**
-How an object does, which is short.
-
-@yields Once.
-*/
-function * liveBlockOf(object: ObjectDrift): Sliced<ToldBlock> {
-	yield null;
-	return liveBlock(object);
+/** Each object in lines, with its place among all. */
+function blocksOf(objects: readonly ObjectDrift[], tell: (object: ObjectDrift) => ToldBlock): readonly ObjectBlock[] {
+	return objects.map((object, index) => ({...tell(object), object: index}));
 }
 
 /**
@@ -55,10 +33,10 @@ export async function * readDrift(session: Session, {history, revision, server}:
 	}
 
 	const report = compared.value;
-	const drift = await inSlices(blocksOf(report.objects, object => driftBlockInSlices(object, session.redactor, true)), signal);
-	const live = await inSlices(blocksOf(report.objects, liveBlockOf), signal);
+	const drift = blocksOf(report.objects, object => driftBlock(object, session.redactor, true));
+	const live = blocksOf(report.objects, liveBlock);
 	const rank = ({object}: ObjectBlock): number => healthRank(report.objects[object]!);
-	return drift === null || live === null || signal.aborted
+	return signal.aborted
 		? fail('interrupted', 'Comparing with live objects was interrupted.')
 		: ok({
 			release: report.release,

@@ -1,8 +1,7 @@
-import {sideBySide, type SideRow} from '../../core/drift/side-by-side.ts';
+import {sideBySide} from '../../core/drift/side-by-side.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
-import {giveWay} from '../../use-cases/give-way.ts';
 import {doing} from '../../use-cases/progress.ts';
 import type {ObjectText, Uses} from '../state/effect.ts';
 
@@ -13,17 +12,7 @@ Prints one object of a comparison as YAML, stored beside live, redacted as a who
 */
 export async function * readObject({redactor}: Pick<Session, 'redactor'>, {object}: Uses['read-object']['input'], signal: AbortSignal): Steps<ObjectText> {
 	yield doing('printing the object');
-	const rows: SideRow[] = [];
-	for (const row of sideBySide(object, redactor)) {
-		if (row !== null) {
-			rows.push(row);
-		}
-
-		await giveWay();
-		if (signal.aborted) {
-			return fail('interrupted', 'Printing the object was interrupted.');
-		}
-	}
-
-	return ok({address: object.address, rows});
+	return signal.aborted
+		? fail('interrupted', 'Printing the object was interrupted.')
+		: ok({address: object.address, rows: [...sideBySide(object, redactor)]});
 }

@@ -1,11 +1,9 @@
-import {printYamlInSlices} from '../../core/print/yaml.ts';
-import {fail, ok} from '../../core/problem/problem.ts';
+import {printYaml} from '../../core/print/yaml.ts';
+import {ok} from '../../core/problem/problem.ts';
 import {isList} from '../../core/record/json-kinds.ts';
 import type {Hook, JsonValue} from '../../core/record/types.ts';
-import type {Sliced} from '../../core/slices/slices.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
-import {inSlices} from '../../use-cases/give-way.ts';
 import {partOfRevision} from '../../use-cases/show-part.ts';
 import type {PartName, PartText, Uses} from '../state/effect.ts';
 
@@ -23,12 +21,8 @@ const nothing: Readonly<Record<PartName, string>> = {
 	hooks: 'This revision has no hooks.',
 };
 
-/**
-The part as text.
-
-@yields Where it may stop.
-*/
-function * textOf(part: PartName, value: JsonValue): Sliced<string> {
+/** The part as text. */
+function textOf(part: PartName, value: JsonValue): string {
 	if (value === null || value === '' || (isList(value) && value.length === 0)) {
 		return nothing[part];
 	}
@@ -42,7 +36,7 @@ function * textOf(part: PartName, value: JsonValue): Sliced<string> {
 		return value;
 	}
 
-	const text = yield * printYamlInSlices(value);
+	const text = printYaml(value);
 	return text === '{}\n' ? nothing[part] : text;
 }
 
@@ -61,6 +55,5 @@ export async function * readPart(session: Session, {history, revision, part}: Us
 		return shown;
 	}
 
-	const text = await inSlices(textOf(part, shown.value.value), signal);
-	return text === null ? fail('interrupted', 'Reading the record was interrupted.') : ok({part, text});
+	return ok({part, text: textOf(part, shown.value.value)});
 }

@@ -2,7 +2,6 @@ import {toldPlan, type ToldPlan} from '../../core/plan/tell-objects.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
-import {inSlices} from '../../use-cases/give-way.ts';
 import {inside} from '../../use-cases/progress.ts';
 import type {Uses} from '../state/effect.ts';
 import {rehearseGoal} from './actions.ts';
@@ -18,6 +17,6 @@ export async function * readPlan(session: Session, input: Omit<Uses['rehearse'][
 		return rehearsed;
 	}
 
-	const told = await inSlices(toldPlan(rehearsed.value, session.redactor), signal);
-	return told === null ? fail('interrupted', 'Rehearsing was interrupted.') : ok(told);
+	const told = toldPlan(rehearsed.value, session.redactor);
+	return signal.aborted ? fail('interrupted', 'Rehearsing was interrupted.') : ok(told);
 }

@@ -8,7 +8,6 @@ import {known, notAsked, unreadable, type Known} from '../../core/problem/known.
 import type {GoneApi, StoredApis} from '../../core/manifest/stored-apis.ts';
 import type {Cluster, Discovery} from '../../ports/cluster.ts';
 import {readStored} from '../drift/read-stored.ts';
-import {giveWay} from '../give-way.ts';
 import type {Look} from '../look.ts';
 import {candidatesOf} from './revisions.ts';
 
@@ -35,7 +34,6 @@ const readKinds = async (look: Pick<Look, 'documents' | 'place'>, history: Histo
 		const kinds = whole.has(revision) ? objects : byText.get(manifest) ?? namedKinds(manifest);
 		byText.set(manifest, kinds);
 		stored.push({revision, kinds, objects});
-		await giveWay();
 	}
 
 	return stored;

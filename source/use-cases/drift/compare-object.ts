@@ -1,4 +1,4 @@
-import {compareInSlices} from '../../core/drift/compare.ts';
+import {compareObjects} from '../../core/drift/compare.ts';
 import {blameByConflicts} from '../../core/drift/conflict-blame.ts';
 import {desiredOf} from '../../core/drift/desired.ts';
 import {blameOf} from '../../core/drift/fields/blame.ts';
@@ -16,7 +16,6 @@ import {groupOf} from '../../core/manifest/address.ts';
 import type {ManifestObject} from '../../core/manifest/objects.ts';
 import type {Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {Sliced} from '../../core/slices/slices.ts';
 import type {LiveAnswer} from '../../ports/cluster.ts';
 import type {JudgeWrites} from './next-writes.ts';
 import type {Neighbours} from './read-neighbours.ts';
@@ -131,12 +130,8 @@ const missingObject = (object: ManifestObject, desired: JsonValue, ground: Groun
 /** What the server answered for this object, when it was asked. */
 const answerOf = ({address}: ManifestObject, {server}: Ground): ServerAnswer | null => server?.get(address) ?? null;
 
-/**
-An object that is there.
-
-@yields Where it may stop.
-*/
-function * presentObject(object: ManifestObject, desired: JsonValue, live: JsonValue, ground: Ground): Sliced<ObjectDrift> {
+/** An object that is there. */
+function presentObject(object: ManifestObject, desired: JsonValue, live: JsonValue, ground: Ground): ObjectDrift {
 	const answer = answerOf(object, ground);
 	const managers = readManagedFields(live);
 	const sides = {
@@ -146,7 +141,7 @@ function * presentObject(object: ManifestObject, desired: JsonValue, live: JsonV
 		folds: ground.ignore === null ? folds : [...folds, ground.ignore],
 		surroundings: ground.surroundings,
 	};
-	const {changes: raw, folded, extras, warnings, ours} = answer?.kind === 'applied' ? compareByServer(sides, answer.forced) : yield * compareInSlices(sides);
+	const {changes: raw, folded, extras, warnings, ours} = answer?.kind === 'applied' ? compareByServer(sides, answer.forced) : compareObjects(sides);
 	const conflicts = answer?.kind === 'applied' ? answer.conflicts : [];
 	const marks = foldMarks(raw, ours);
 	const foreign = foreignBecause(marksOf(live), ground, ours);
@@ -177,12 +172,8 @@ function * presentObject(object: ManifestObject, desired: JsonValue, live: JsonV
 /** What is stored of an object, with what Helm adds when it applies. */
 export const desiredFor = (object: ManifestObject, {release, namespace}: Pick<Ground, 'release' | 'namespace'>): JsonValue => desiredOf(object.document.value, {release, namespace, namespaced: object.namespace !== null});
 
-/**
-Compares one stored object with the answer that reading it gave.
-
-@yields Where it may stop.
-*/
-export function * compareOne(object: ManifestObject, answer: Result<LiveAnswer>, ground: Ground): Sliced<ObjectDrift> {
+/** Compares one stored object with the answer that reading it gave. */
+export function compareOne(object: ManifestObject, answer: Result<LiveAnswer>, ground: Ground): ObjectDrift {
 	if (!answer.ok) {
 		return unknownObject(object, answer.problem.message);
 	}
@@ -190,7 +181,7 @@ export function * compareOne(object: ManifestObject, answer: Result<LiveAnswer>,
 	const desired = desiredFor(object, ground);
 	switch (answer.value.found) {
 		case 'here': {
-			return yield * presentObject(object, desired, answer.value.value, ground);
+			return presentObject(object, desired, answer.value.value, ground);
 		}
 
 		case 'absent': {

@@ -8,11 +8,9 @@ import type {ManifestObject} from '../../core/manifest/objects.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Cluster, Discovery, LiveAnswer} from '../../ports/cluster.ts';
 import type {Steps} from '../../ports/step.ts';
-import {giveWay, inSlices} from '../give-way.ts';
 import {inspectHealth} from '../inspect-health.ts';
 import type {Look} from '../look-once.ts';
 import {doing, inside} from '../progress.ts';
-import {long, redactBefore} from '../redact-long.ts';
 import {unreadFor, type Unread} from '../unread.ts';
 import type {ReadableRevision} from '../choose-revision.ts';
 import {compareOne, desiredFor, unlistedObject, type Ground} from './compare-object.ts';
@@ -86,20 +84,14 @@ export async function * compareRelease(session: Reading, {history, chosen, serve
 	for (const [index, object] of objects.entries()) {
 		const answer = answers[index]!;
 		if (answer.ok && answer.value.found === 'here') {
-			await inSlices(redactor.slices.learnJson(answer.value.value), signal);
+			redactor.learnJson(answer.value.value);
 		}
 
-		const one = await inSlices(compareOne(object, answer, ground), signal);
-		if (one === null) {
-			break; // Whoever asked has gone
-		}
-
-		compared.push(one);
-		await giveWay();
+		compared.push(compareOne(object, answer, ground));
 	}
 
 	for (const object of unlistedObjects(neighbours.marked, new Set([...objects, ...hooks].map(({address}) => address)))) {
-		await inSlices(redactor.slices.learnJson(object.live), signal);
+		redactor.learnJson(object.live);
 		compared.push(unlistedObject(object, ground));
 	}
 
@@ -108,8 +100,6 @@ export async function * compareRelease(session: Reading, {history, chosen, serve
 		return health;
 	}
 
-	const telling = compared.filter(({changes, document}) => changes.length > 0 && document !== null && document.text.length > long);
-	await redactBefore(redactor, telling.flatMap(({document, live}) => [document!.value, live]), [], signal);
 	const judged = compared.map(object => ({...object, health: health.value.health.get(object.address) ?? null}));
 	return ok({
 		release: {...history.release, revision: chosen.revision.revision},

@@ -15,7 +15,6 @@ import {recommendRevision} from '../../core/runbook/recommend.ts';
 import type {Facts, LiveHook} from '../../core/runbook/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import type {Steps} from '../../ports/step.ts';
-import {inSlices} from '../give-way.ts';
 import {driftOfHistory} from '../inspect-drift.ts';
 import type {LoadedHistory} from '../load-history.ts';
 import type {Look} from '../look-once.ts';
@@ -58,7 +57,7 @@ const readHooks = async (look: Look, cluster: Cluster, history: History, signal:
 		const found = answer.ok ? answer.value : null;
 		const live = found?.found === 'here' ? found.value : null;
 		if (live !== null) {
-			await inSlices(look.redactor.slices.learnJson(live), signal);
+			look.redactor.learnJson(live);
 		}
 
 		seen.push({

@@ -6,7 +6,6 @@ import type {KindScope} from '../../core/manifest/address.ts';
 import {namedKinds} from '../../core/manifest/named-kinds.ts';
 import type {ManifestDocument} from '../../core/manifest/types.ts';
 import type {Release} from '../../core/record/types.ts';
-import {giveWay} from '../give-way.ts';
 import type {Look} from '../look.ts';
 import {readHookDocuments} from '../read-documents.ts';
 
@@ -47,8 +46,6 @@ export const kindsEverStored = async (history: History): Promise<readonly KindNa
 		for (const kind of namedKinds(manifest)) {
 			kinds.set(`${kind.apiVersion} ${kind.kind}`, kind);
 		}
-
-		await giveWay();
 	}
 
 	return kinds.values().toArray();

@@ -2,7 +2,6 @@ import type {JudgedObject} from '../../core/health/judge-object.ts';
 import {toldPods} from '../../core/health/pods.ts';
 import {isApiObject, objectAt, textAt, type ApiObject} from '../../core/object/api-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {Sliced} from '../../core/slices/slices.ts';
 import type {Session} from '../../ports/session.ts';
 
 /** Without who wrote which field: the longest part of an object, in which no value stands. */
@@ -19,36 +18,34 @@ Makes what hands the redactor that the health of an object is told from, before 
 
 A condition, a container's last words and an event repeat what was configured, passwords included. Replicas are configured alike, so what one owner made them of is learned once.
 */
-export const createTeacher = (redactor: Session['redactor'], pods: readonly ApiObject[]): ((live: JsonValue, judged: JudgedObject) => Sliced<true>) => {
+export const createTeacher = (redactor: Session['redactor'], pods: readonly ApiObject[]): ((live: JsonValue, judged: JudgedObject) => void) => {
 	const byName = new Map(pods.map(pod => [textAt(objectAt(pod, 'metadata'), 'name') ?? '', pod]));
 	const taught = new Set<string>();
 
-	function * teachPod(pod: ApiObject): Sliced<true> {
+	function teachPod(pod: ApiObject): void {
 		const {spec, ...rest} = withoutWriters(pod);
 		const isNew = taught.size !== taught.add(templateOf(pod)).size;
 		const part: ApiObject = isNew ? {...rest, spec} : rest;
-		return yield * redactor.slices.learnJson(part as JsonValue);
+		redactor.learnJson(part as JsonValue);
 	}
 
-	return function * (live, judged) {
+	return (live, judged) => {
 		if (isApiObject(live)) {
 			// Whole, as whoever compared it has handed it over: what was learned costs nothing
-			yield * redactor.slices.learnJson(live);
+			redactor.learnJson(live);
 		}
 
 		for (const {name, reason} of toldPods(judged.pods ?? [])) {
 			redactor.keep(name);
 			const pod = reason === null ? undefined : byName.get(name);
 			if (pod !== undefined) {
-				yield * teachPod(pod);
+				teachPod(pod);
 			}
 		}
 
 		for (const {object, message} of judged.events) {
 			redactor.keep(object.split('/').at(-1)!);
-			yield * redactor.slices.learnJson({message});
+			redactor.learnJson({message});
 		}
-
-		return true;
 	};
 };

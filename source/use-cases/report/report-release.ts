@@ -12,13 +12,12 @@ import {
 	type ReportedAct,
 } from '../../core/report/report.ts';
 import {readSeen, seenFile, seenOf} from '../../core/report/seen.ts';
-import {triageInSlices} from '../../core/runbook/triage.ts';
+import {triage} from '../../core/runbook/triage.ts';
 import {utc} from '../../core/text/times.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
 import {decodeSaved} from '../decode-saved.ts';
 import type {ReleaseQuery} from '../find-release.ts';
-import {inSlices} from '../give-way.ts';
 import {doing, inside} from '../progress.ts';
 import {readOwnEntries} from '../read-own-entries.ts';
 import {readFacts} from '../triage-release.ts';
@@ -54,7 +53,7 @@ export async function * reportRelease(session: Session, query: ReleaseQuery, sig
 	}
 
 	const {facts, history} = read.value;
-	const judged = await inSlices(triageInSlices(facts), signal);
+	const judged = triage(facts);
 	const entries = await readOwnEntries(session, history.release);
 	if (!entries.ok) {
 		return entries;
@@ -67,7 +66,7 @@ export async function * reportRelease(session: Session, query: ReleaseQuery, sig
 		acts.push({...act, commands: commandsOf(act), ...await readBefore(session, history, act)});
 	}
 
-	if (judged === null || signal.aborted) {
+	if (signal.aborted || signal.aborted) {
 		return fail('interrupted', 'The report was interrupted.');
 	}
 

@@ -4,7 +4,6 @@ import type {Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
 import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
-import {inSlices} from '../give-way.ts';
 
 /** An object by its name, and the address that it goes by. */
 type Addressed = ObjectName & {readonly address: string};
@@ -35,7 +34,7 @@ export const readLive = async (objects: readonly Addressed[], cluster: Cluster, 
 	const live = new Map(objects.map((object, index) => [object.address, asKnown(answers[index]!, object)] as const));
 	for (const found of live.values()) {
 		if (found.known && found.value !== null) {
-			await inSlices(redactor.slices.learnJson(found.value), signal);
+			redactor.learnJson(found.value);
 		}
 	}
 

@@ -1,6 +1,5 @@
 import type {Redactor} from '../../../source/core/redact/redactor.ts';
 import type {Shown} from '../../../source/core/text/shown.ts';
-import {atOnce} from '../../build/at-once.ts';
 
 const nothing = (): void => undefined;
 
@@ -13,11 +12,5 @@ export const plainRedactor = (secret: string): Redactor => ({
 	text: text => text.replaceAll(secret, '⟨#0001⟩') as Shown,
 	yaml: text => text.replaceAll(secret, '⟨#0001⟩'),
 	json: value => value,
-	slices: {
-		learnRelease: () => atOnce(() => true as const),
-		learnJson: () => atOnce(() => true as const),
-		yaml: text => atOnce(() => text.replaceAll(secret, '⟨#0001⟩')),
-		json: value => atOnce(() => value),
-	},
 	fingerprint: () => '⟨#0001⟩',
 });

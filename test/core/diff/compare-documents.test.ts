@@ -1,7 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {compareDocuments, compareTexts} from '../../../source/core/diff/compare-documents.ts';
 import {pairDocuments, placeDocuments, type DocumentPair} from '../../../source/core/diff/pair-documents.ts';
-import {finish} from '../../../source/core/slices/slices.ts';
 import {changedImages, changedReplicas} from '../../../source/core/diff/sums.ts';
 import type {ObjectDiff} from '../../../source/core/diff/types.ts';
 import {printPath} from '../../../source/core/drift/path.ts';
@@ -13,17 +12,7 @@ const placed = ({manifest, hooks = ''}: Texts) => placeDocuments({manifest: spli
 
 const pairsOf = (before: Texts, after: Texts): readonly DocumentPair[] => pairDocuments(placed(before), placed(after));
 
-const compare = (pair: DocumentPair): ObjectDiff => {
-	const steps = compareDocuments(pair);
-	let step = steps.next();
-	while (!step.done) {
-		step = steps.next();
-	}
-
-	return step.value;
-};
-
-const diff = (before: string | Texts, after: string | Texts): readonly ObjectDiff[] => pairsOf(typeof before === 'string' ? {manifest: before} : before, typeof after === 'string' ? {manifest: after} : after).map(pair => compare(pair));
+const diff = (before: string | Texts, after: string | Texts): readonly ObjectDiff[] => pairsOf(typeof before === 'string' ? {manifest: before} : before, typeof after === 'string' ? {manifest: after} : after).map(pair => compareDocuments(pair));
 
 const told = (objects: readonly ObjectDiff[]) => objects.map(({address, hook, state, changes}) => [`${address ?? 'none'}${hook ? ' hook' : ''}`, state, changes.map(({change, path}) => `${change} ${printPath(path)}`)]);
 
@@ -100,7 +89,7 @@ describe('without time for fields', () => {
 describe('sums', () => {
 	const workload = (image: string, rest = ''): string => `---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, annotations: {image: "${image}"}}\nspec:\n  replicas: ${image.length}\n  template:\n    spec:\n      containers:\n      - {name: web, image: "${image}"}\n${rest}`;
 	const sums = (objects: readonly ObjectDiff[]) => [changedImages(objects), changedReplicas(objects)]
-		.flatMap(found => finish(found))
+		.flat()
 		.map(({address, path, before, after}) => [address, printPath(path), before, after]);
 	const web = 'spec.template.spec.containers[name=web].image';
 

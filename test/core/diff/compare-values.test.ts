@@ -9,7 +9,7 @@ import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const pod: DiffGround = {group: '', kind: 'Pod'};
 
-const changesOf = (before: JsonValue, after: JsonValue, ground: DiffGround = null): readonly DiffChange[] => [...compareValues(before, after, ground)].filter(step => step !== null);
+const changesOf = (before: JsonValue, after: JsonValue, ground: DiffGround = null): readonly DiffChange[] => [...compareValues(before, after, ground)];
 
 const told = (before: JsonValue, after: JsonValue, ground: DiffGround = null) => changesOf(before, after, ground).map(change => [change.change, printPath(change.path), change.before, change.after]);
 
@@ -99,10 +99,6 @@ describe('any two values', () => {
 	});
 });
 
-it('lets whoever drives it stop in a long value without a difference', () => {
-	const long = Array.from({length: 1000}, (_, index) => ({index}));
-	expect([...compareValues(long, structuredClone(long), null)].length).toBeGreaterThan(1000);
-});
 
 it('is quick on long lists of anything', () => {
 	const long = (first: number): JsonValue => Array.from({length: 30_000}, (_, index) => index + first);

@@ -30,13 +30,7 @@ const placed = (release: Release): readonly PlacedDocument[] => placeDocuments({
 }, []);
 
 const diff = (before: Release, after: Release): readonly ObjectDiff[] => pairDocuments(placed(before), placed(after)).map(pair => {
-	const steps = compareDocuments(pair);
-	let step = steps.next();
-	while (!step.done) {
-		step = steps.next();
-	}
-
-	return step.value;
+	return compareDocuments(pair);
 });
 
 const opposite = {

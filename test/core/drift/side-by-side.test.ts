@@ -5,7 +5,6 @@ import type {Change} from '../../../source/core/drift/types.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
-import {atOnce} from '../../build/at-once.ts';
 
 const redactor = createRedactor(new Uint8Array(32));
 const unknown = {outcome: 'unknown', reason: ''} as const;
@@ -75,7 +74,7 @@ describe('an object side by side', () => {
 		const value: JsonValue = {
 			on: 'yes', 'a key': ['1', 1, null, true, {}, [], ['nested', [1]], {inner: {deep: ['x']}}], text: 'a: b\n\n  c\n', long: 'no break', empty: '', number: '012', 'x.y/z': '12:30', bool: 'True', '': -0.5,
 		};
-		const text = [...sideBySide({document: null, live: value, changes: []}, {slices: {...redactor.slices, json: given => atOnce(() => given)}})].map(row => row?.live ?? '').join('\n');
+		const text = [...sideBySide({document: null, live: value, changes: []}, {json: given => given})].map(row => row?.live ?? '').join('\n');
 		expect(parse(text, {version: '1.1'})).toEqual(value);
 	});
 

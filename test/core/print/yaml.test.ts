@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {parse, stringify} from 'yaml';
 import {readYaml} from '../../../source/core/manifest/read-yaml.ts';
-import {printYaml, printYamlInSlices} from '../../../source/core/print/yaml.ts';
+import {printYaml} from '../../../source/core/print/yaml.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const readers: ReadonlyArray<readonly [string, (text: string) => unknown]> = [
@@ -143,10 +143,5 @@ describe('printing YAML', () => {
 			fc.pre(!/<<|0o|0b|---|\.{3}|^["\|]|[\r\\\u{7F}-\u{9F}\u{2028}\u{2029}\u{FEFF}\u{FFFE}\u{FFFF}]/v.test(printed));
 			expect(printYaml({root: value})).toBe(printed);
 		}), {numRuns: 500});
-	});
-
-	it('may stop on the way in a long value', () => {
-		const stops = [...printYamlInSlices(Object.fromEntries(Array.from({length: 1000}, (_, index) => [`key${index}`, index])))];
-		expect(stops.length).toBeGreaterThan(10);
 	});
 });

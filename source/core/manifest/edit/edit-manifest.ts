@@ -1,5 +1,4 @@
 import {chunks, type Chunk} from '../chunks.ts';
-import {finish} from '../../slices/slices.ts';
 import type {JsonValue} from '../../record/types.ts';
 import {readDocument} from '../read-document.ts';
 import {rewriteYaml} from './rewrite-yaml.ts';
@@ -16,7 +15,7 @@ type Piece = {readonly start: number; readonly end: number; readonly text: strin
 
 /** The piece of the manifest that is put anew for a document; null for one that stays, `false` for one that cannot be changed. */
 const pieceOf = (chunk: Chunk, edit: (value: JsonValue) => Edited): Piece | null | false => {
-	const read = finish(readDocument(chunk));
+	const read = readDocument(chunk);
 	if (!read.ok || read.value === null) {
 		return null;
 	}

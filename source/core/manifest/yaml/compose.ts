@@ -1,5 +1,4 @@
 import type {JsonValue} from '../../record/types.ts';
-import type {Sliced} from '../../slices/slices.ts';
 import {blockMapping, blockSequence, indentlessSequence} from './blocks.ts';
 import {valueNode, type Stops} from './collections.ts';
 import {createComposer, nothing, readAlias, readScalar, refuse, unclosed, type Anchor, type Composer, type Context} from './composer.ts';
@@ -15,7 +14,7 @@ const deepest = 400;
 
 const documentStops: Stops = new Set(['version', 'tag-handle', 'document-start', 'document-end', 'stop']);
 
-const collectionOf = (kind: TokenKind, context: Context): ((composer: Composer) => Sliced<JsonValue>) | null => {
+const collectionOf = (kind: TokenKind, context: Context): ((composer: Composer) => JsonValue) | null => {
 	switch (kind) {
 		case 'flow-sequence': {
 			return flowSequence;
@@ -43,12 +42,8 @@ const collectionOf = (kind: TokenKind, context: Context): ((composer: Composer) 
 	}
 };
 
-/**
-A node behind its anchor and tag.
-
-@yields Where it may stop.
-*/
-function * content(composer: Composer, context: Context, {tag, hasProperties}: {readonly tag: string; readonly hasProperties: boolean}): Sliced<JsonValue> {
+/** A node behind its anchor and tag. */
+function content(composer: Composer, context: Context, {tag, hasProperties}: {readonly tag: string; readonly hasProperties: boolean}): JsonValue {
 	const {scan} = composer;
 	const token = peek(scan);
 	if (token.kind === 'scalar') {
@@ -68,7 +63,7 @@ function * content(composer: Composer, context: Context, {tag, hasProperties}: {
 
 	composer.decoded++;
 	composer.depth++;
-	const value = yield * read(composer);
+	const value = read(composer);
 	composer.depth--;
 	return value;
 }
@@ -82,7 +77,7 @@ const tagOf = (composer: Composer, {text, suffix, start}: Token): string => {
 	return (prefix ?? '') + suffix;
 };
 
-function * node(composer: Composer, context: Context): Sliced<JsonValue> {
+function node(composer: Composer, context: Context): JsonValue {
 	const {scan} = composer;
 	let anchor: string | null = null;
 	let tag: string | null = null;
@@ -106,12 +101,12 @@ function * node(composer: Composer, context: Context): Sliced<JsonValue> {
 	}
 
 	if (anchor === null) {
-		return yield * content(composer, context, {tag: tag ?? '', hasProperties: tag !== null});
+		return content(composer, context, {tag: tag ?? '', hasProperties: tag !== null});
 	}
 
 	const entry: Anchor = {type: 'null', size: 0, digits: null, value: null, isOpen: true};
 	composer.anchors.set(anchor, entry);
-	const value = yield * content(composer, context, {tag: tag ?? '', hasProperties: true});
+	const value = content(composer, context, {tag: tag ?? '', hasProperties: true});
 	const {type, size, digits} = composer.node;
 	Object.assign(entry, {type, size, digits, value, isOpen: false});
 	return value;
@@ -140,12 +135,8 @@ const directives = (composer: Composer): void => {
 /** A document as it was composed, and where its content begins. */
 export type Composed = {readonly value: JsonValue; readonly start: number; readonly composer: Composer};
 
-/**
-Composes the first document of a text and says where its content begins; everything behind it does not exist for Helm.
-
-@yields Before each entry of a collection.
-*/
-export function * composeDocument(scan: Scan, hasPlaces: boolean): Sliced<Composed> {
+/** Composes the first document of a text and says where its content begins; everything behind it does not exist for Helm. */
+export function composeDocument(scan: Scan, hasPlaces: boolean): Composed {
 	const composer = createComposer(scan, hasPlaces, node);
 	const {kind} = peek(scan);
 	if (kind === 'stop') {
@@ -162,7 +153,7 @@ export function * composeDocument(scan: Scan, hasPlaces: boolean): Sliced<Compos
 	}
 
 	const {start} = peek(scan);
-	const value = isExplicit && documentStops.has(peek(scan).kind) ? nothing(composer) : yield * valueNode(composer, 'block');
+	const value = isExplicit && documentStops.has(peek(scan).kind) ? nothing(composer) : valueNode(composer, 'block');
 	peek(scan); // A fault in what follows at once counts
 	return {value, start, composer};
 }

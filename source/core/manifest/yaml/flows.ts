@@ -1,6 +1,5 @@
 /** Collections in brackets. */
 import type {JsonValue} from '../../record/types.ts';
-import type {Sliced} from '../../slices/slices.ts';
 import {addItem, addPair, valueNode, valueUnless, type Collected, type Stops} from './collections.ts';
 import {nothing, refuse, settle, unclosed, type Composer} from './composer.ts';
 import type {Draft} from './mapping.ts';
@@ -26,51 +25,39 @@ const nextPart = (composer: Composer, isFirst: boolean): boolean => {
 	return true;
 };
 
-function * flowValue(composer: Composer, stops: Stops): Sliced<JsonValue> {
+function flowValue(composer: Composer, stops: Stops): JsonValue {
 	const {scan} = composer;
 	if (peek(scan).kind !== 'value') {
 		return nothing(composer);
 	}
 
 	take(scan);
-	return yield * valueUnless(composer, stops, 'flow');
+	return valueUnless(composer, stops, 'flow');
 }
 
-function * nothingThere(composer: Composer): Sliced<JsonValue> { // eslint-disable-line require-yield -- it stands beside values that are read in slices
+function nothingThere(composer: Composer): JsonValue {
 	return nothing(composer);
 }
 
-/**
-`[a: b]` holds a mapping of one pair.
-
-@yields Where it may stop.
-*/
-function * flowPair(composer: Composer): Sliced<JsonValue> {
+/** `[a: b]` holds a mapping of one pair. */
+function flowPair(composer: Composer): JsonValue {
 	const draft: Draft = {};
 	take(composer.scan);
 	composer.decoded++;
-	const size = yield * addPair(composer, draft, {context: 'flow', stops: listStops}, () => flowValue(composer, listStops));
+	const size = addPair(composer, draft, {context: 'flow', stops: listStops}, () => flowValue(composer, listStops));
 	settle(composer, 'mapping', size + 1);
 	return draft;
 }
 
-/**
-Reads a list in brackets.
-
-@yields Where it may stop.
-*/
-export function * flowSequence(composer: Composer): Sliced<JsonValue> {
+/** Reads a list in brackets. */
+export function flowSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const collected: Collected = {items: [], size: 1};
 	take(scan);
 	for (let isFirst = true; peek(scan).kind !== 'flow-sequence-end' && nextPart(composer, isFirst); isFirst = false) {
-		if (composer.isPause()) {
-			yield null;
-		}
-
 		const {kind, start} = peek(scan);
 		if (kind !== 'flow-sequence-end') {
-			collected.size += addItem(composer, collected, start, kind === 'key' ? yield * flowPair(composer) : yield * valueNode(composer, 'flow'));
+			collected.size += addItem(composer, collected, start, kind === 'key' ? flowPair(composer) : valueNode(composer, 'flow'));
 		}
 	}
 
@@ -80,27 +67,19 @@ export function * flowSequence(composer: Composer): Sliced<JsonValue> {
 	return collected.items;
 }
 
-/**
-Reads a mapping in braces.
-
-@yields Where it may stop.
-*/
-export function * flowMapping(composer: Composer): Sliced<JsonValue> {
+/** Reads a mapping in braces. */
+export function flowMapping(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const draft: Draft = {};
 	let size = 1;
 	take(scan);
 	for (let isFirst = true; peek(scan).kind !== 'flow-mapping-end' && nextPart(composer, isFirst); isFirst = false) {
-		if (composer.isPause()) {
-			yield null;
-		}
-
 		const {kind} = peek(scan);
 		if (kind === 'key') {
 			take(scan);
-			size += yield * addPair(composer, draft, {context: 'flow', stops: mappingStops}, () => flowValue(composer, mappingStops));
+			size += addPair(composer, draft, {context: 'flow', stops: mappingStops}, () => flowValue(composer, mappingStops));
 		} else if (kind !== 'flow-mapping-end') {
-			size += yield * addPair(composer, draft, {context: 'flow', stops: mappingStops}, () => nothingThere(composer));
+			size += addPair(composer, draft, {context: 'flow', stops: mappingStops}, () => nothingThere(composer));
 		}
 	}
 

@@ -1,4 +1,4 @@
-import {compareInSlices} from '../../drift/compare.ts';
+import {compareObjects} from '../../drift/compare.ts';
 import {blameOf} from '../../drift/fields/blame.ts';
 import {helmManager} from '../../drift/fields/ours.ts';
 import {sameValue} from '../../record/same-value.ts';
@@ -17,7 +17,6 @@ import {isSame} from '../../drift/next/wanted.ts';
 import {isAround, printPath, type FieldPath} from '../../drift/path.ts';
 import type {RawChange} from '../../drift/types.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {every, type Sliced} from '../../slices/slices.ts';
 import type {ObjectRefusal, PlannedField} from '../types.ts';
 import {refusalByServer} from './refusal.ts';
 import type {TriedConflict, TriedWrite} from './tried.ts';
@@ -39,13 +38,9 @@ export type ComparedObject = {
 /** What a write does to an object that is there. */
 export type ComparedFields = {readonly fields: readonly PlannedField[]; readonly refusal: ObjectRefusal | null};
 
-/**
-Every field that is not as the target wants it, or that only the live object has.
-
-@yields Every now and then.
-*/
-function * candidates({write: {desired}, live, managers}: ComparedObject): Sliced<readonly RawChange[]> {
-	const {changes, extras} = yield * compareInSlices({
+/** Every field that is not as the target wants it, or that only the live object has. */
+function candidates({write: {desired}, live, managers}: ComparedObject): readonly RawChange[] {
+	const {changes, extras} = compareObjects({
 		desired,
 		live,
 		managers,
@@ -154,10 +149,8 @@ const createTeller = (object: ComparedObject, context: WriteContext, {conflicts,
 What a rollback's write does to each field of an object that is there: what is put back or taken away, what stays although the target wants it otherwise, and why the object is refused, if it is.
 
 Fields that others added and that stay are not told. A custom resource that Helm patches client-side gets only what differs between two manifests, so a hand edit of it survives (seen on 3.22.0 and 4.3.1).
-
-@yields Every now and then.
 */
-export function * plannedFields(object: ComparedObject): Sliced<ComparedFields> {
+export function plannedFields(object: ComparedObject): ComparedFields {
 	const {method, write, live, managers, typed} = object;
 	const context: WriteContext = {
 		typed,
@@ -169,13 +162,8 @@ export function * plannedFields(object: ComparedObject): Sliced<ComparedFields> 
 	};
 	const found = refusalFor(object, context);
 	const tell = createTeller(object, context, found);
-	const isPause = every(10);
 	const fields: PlannedField[] = [];
-	for (const change of yield * candidates(object)) {
-		if (isPause()) {
-			yield null;
-		}
-
+	for (const change of candidates(object)) {
 		const field = tell(change);
 		if (field !== null) {
 			fields.push(field);

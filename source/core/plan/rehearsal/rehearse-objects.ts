@@ -4,7 +4,6 @@ import {isTyped} from '../../drift/next/typed.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {isKeptLive} from '../../object/resource-policy.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {Sliced} from '../../slices/slices.ts';
 import {counted} from '../../text/plural.ts';
 import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import {methodOf, revisionOf, type RollbackFacts} from '../facts.ts';
@@ -61,7 +60,7 @@ const patchedWhy = ({fields}: Pick<PlannedObject, 'fields'>, isNew: boolean, to:
 	return `${isNew ? 'not in the newest revision, and there already; ' : ''}${parts.length === 0 ? 'as it is wanted' : parts.join(', ')}`;
 };
 
-function * targeted(facts: RollbackFacts, object: ManifestObject, previous: JsonValue, isSameText: boolean): Sliced<PlannedObject> {
+function targeted(facts: RollbackFacts, object: ManifestObject, previous: JsonValue, isSameText: boolean): PlannedObject {
 	const {live: all, to, cluster, release, policy, tried} = facts;
 	const live = all.get(object.address);
 	if (live?.known !== true) {
@@ -79,7 +78,7 @@ function * targeted(facts: RollbackFacts, object: ManifestObject, previous: Json
 		});
 	}
 
-	const compared = yield * plannedFields({
+	const compared = plannedFields({
 		method,
 		write: {
 			method,
@@ -112,16 +111,13 @@ const rank = ({change, refusal}: PlannedObject): number => refusal === null ? or
 What happens to each object, the drastic first: what is refused, then what is deleted, created, patched, kept or left.
 
 Each is compared with the live object, field by field; where that could not be read, the two stored manifests are all there is to go by.
-
-@yields After each object, and within a large one.
 */
-export function * rehearseObjects(facts: RollbackFacts, changes: ManifestChanges): Sliced<readonly PlannedObject[]> {
+export function rehearseObjects(facts: RollbackFacts, changes: ManifestChanges): readonly PlannedObject[] {
 	const objects: PlannedObject[] = Array.from(changes.dropped, object => dropped(facts, object));
 
 	const same = new Set(changes.same);
 	for (const object of [...changes.created, ...changes.changed, ...changes.same]) {
-		objects.push(yield * targeted(facts, object, changes.before.get(object.address)?.document.value ?? null, same.has(object)));
-		yield null;
+		objects.push(targeted(facts, object, changes.before.get(object.address)?.document.value ?? null, same.has(object)));
 	}
 
 	return objects.toSorted((a, b) => rank(a) - rank(b));
