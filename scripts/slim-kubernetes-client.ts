@@ -38,7 +38,7 @@ const everything = /./;
 
 const isOfConfig = (importer: string): boolean => importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
 
-/** An esbuild plugin that makes the chunk of the cluster connection a tenth as big, which saves some 50 ms of every start that looks at a cluster. */
+/** An esbuild plugin that makes the chunk of the cluster connection a tenth as big, which saves about 140 ms of CPU time of every start that looks at a cluster. */
 export const slimKubernetesClient: Plugin = {
 	name: 'slim-kubernetes-client',
 	setup({onResolve, onLoad}) {

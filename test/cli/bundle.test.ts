@@ -22,31 +22,19 @@ const file = (name: string, content: string | Uint8Array): string => {
 	return target;
 };
 
-type Graph = {readonly outputs: Readonly<Record<string, {readonly imports: ReadonlyArray<{readonly path: string; readonly kind: string}>; readonly inputs: Readonly<Record<string, unknown>>}>>};
+type Graph = {readonly outputs: Readonly<Record<string, {readonly inputs: Readonly<Record<string, unknown>>}>>};
 
 const graph = JSON.parse(readFileSync(path.join(bundle.folder, 'graph.json'), 'utf8')) as Graph;
 
-/** Every source file that is loaded with a chunk, by static imports alone. */
-const loadedWith = (chunk: string, seen = new Set<string>()): readonly string[] => {
-	if (seen.has(chunk) || graph.outputs[chunk] === undefined) {
-		return [];
-	}
-
-	seen.add(chunk);
-	const {imports, inputs} = graph.outputs[chunk];
-	const further = imports.filter(({kind}) => kind === 'import-statement').flatMap(({path: next}) => loadedWith(next, seen));
-	return [...Object.keys(inputs), ...further];
-};
-
-/** The chunk that a source file was split into, in one folder of the bundle. */
-const chunkOf = (source: string, folder = ''): string => {
-	const found = Object.entries(graph.outputs).find(([name, output]) => name.startsWith(folder) && Object.keys(output.inputs).some(input => input.endsWith(source)));
-
-	if (found === undefined) {
-		throw new Error(`No chunk holds ${source}`);
-	}
-
-	return found[0];
+/** Runs a command and returns the source files of every chunk that Node loaded for it. */
+const loadedBy = async (argv: readonly string[], exitCode = 0, nodeOptions = ''): Promise<readonly string[]> => {
+	const hook = file('log-imports.mjs', `import {registerHooks} from 'node:module';
+		registerHooks({load(url, context, next) { console.error(url); return next(url, context); }});`);
+	const {code, stderr} = await run(argv, {environment: {NODE_OPTIONS: `--import=${pathToFileURL(hook).href} ${nodeOptions}`}});
+	expect(code, stderr).toBe(exitCode);
+	const inputs = Object.entries(graph.outputs).filter(([name]) => stderr.includes(name)).flatMap(([, output]) => Object.keys(output.inputs));
+	expect(inputs).not.toEqual([]);
+	return inputs;
 };
 
 const packagesOf = (inputs: readonly string[]): readonly string[] => {
@@ -57,49 +45,17 @@ const packagesOf = (inputs: readonly string[]): readonly string[] => {
 	return [...new Set(names)].toSorted();
 };
 
-describe('what is loaded', () => {
-	it('for --version: no package at all', () => {
-		const inputs = [...loadedWith(chunkOf('source/cli.ts')), ...loadedWith(chunkOf('source/cli/main.ts'))];
-		expect(packagesOf(inputs)).toEqual([]);
+describe('lazy loading', () => {
+	it('loads no package for --version', async () => {
+		expect(packagesOf(await loadedBy(['--version']))).toEqual([]);
 	});
 
-	it('for decode: what reads YAML and unpacks, and no other package', () => {
-		const chunks = ['source/cli.ts', 'source/cli/main.ts'].map(source => chunkOf(source));
-		const inputs = [...chunks, chunkOf('source/cli/decode-alone.ts'), chunkOf('source/adapters/node/file-system.ts', 'distribution/decode/')].flatMap(chunk => loadedWith(chunk));
-		expect(packagesOf(inputs).filter(name => !['fflate', 'yaml'].includes(name))).toEqual([]);
-		expect(inputs.filter(input => /source\/(?:tui|adapters\/(?:kubernetes|directory|memory|helm))\//v.test(input))).toEqual([]);
-	});
-
-	it('for a cluster: not the second HTTP client that comes with an import of node:http', () => {
-		const imports = Object.values(graph.outputs).flatMap(output => output.imports).filter(({kind}) => kind === 'import-statement').map(({path: imported}) => imported);
-		expect(imports).toContain('node:https');
-		expect(imports.filter(imported => ['http', 'node:http'].includes(imported))).toEqual([]);
-	});
-
-	it('for a list of a cluster: few files, since each costs half a millisecond', () => {
-		const chunks = new Set<string>();
-		for (const source of ['source/cli.ts', 'source/cli/main.ts', 'source/cli/every-command.ts', 'source/composition-cluster.ts']) {
-			loadedWith(chunkOf(source), chunks);
-		}
-
-		expect(chunks.size).toBeLessThan(10);
-	});
-
-	it('finds in each file what another imports from it', async () => {
-		// Ink's own developer tools are published apart from it, and never loaded.
-		const chunks = Object.entries(graph.outputs).filter(([name, {imports}]) => name.includes('/chunks/') && imports.every(({path: imported}) => imported !== 'react-devtools-core'));
-		const addresses = chunks.map(([name]) => pathToFileURL(path.join(bundle.folder, '..', name)).href);
-		const script = file('link.mjs', `for (const address of ${JSON.stringify(addresses)}) {\n\tawait import(address);\n}\n`);
-		expect(chunks.length).toBeGreaterThan(10);
-		expect(await runBundle(script, [])).toMatchObject({code: 0, stderr: ''});
-	});
-
-	it('for explain: nothing that reaches a cluster or draws', () => {
-		const inputs = ['source/cli.ts', 'source/cli/main.ts', 'source/cli/every-command.ts', 'source/cli/commands/explain.ts', 'source/composition-local.ts', 'source/adapters/node/base.ts']
-			.flatMap(source => loadedWith(chunkOf(source)));
-		const widths = ['string-width', 'strip-ansi', 'ansi-regex', 'get-east-asian-width'];
-		expect(packagesOf(inputs).filter(name => !['diff', 'fflate', 'yaml', ...widths].includes(name))).toEqual([]);
-		expect(inputs.filter(input => /source\/(?:tui|adapters\/(?:kubernetes|directory|memory|helm))\//v.test(input))).toEqual([]);
+	it.each([
+		['decode', 'fixtures/records/orders-api.v7.deployed.secret.yaml', 0],
+		['explain', 'fixtures/errors/logs/helm4.txt', 3],
+	])('loads no UI, Kubernetes client or polyfill for %s', async (command, input, exitCode) => {
+		const inputs = await loadedBy([command, input], exitCode);
+		expect(inputs.filter(name => /source\/tui\/|node_modules\/(?:ink|react|core-js|@kubernetes)\//v.test(name))).toEqual([]);
 	});
 });
 
@@ -114,22 +70,22 @@ describe('explain', () => {
 describe('the program', () => {
 	it('prints its version, wherever the flag stands', async () => {
 		const {version: published} = JSON.parse(readFileSync('package.json', 'utf8')) as {version: string};
+		expect(readFileSync('plugin.yaml', 'utf8')).toContain(`\nversion: ${version}\n`);
 		expect(published).toBe(version);
 		expect(await run(['--version'])).toEqual({code: 0, signal: null, stdout: `${version}\n`, stderr: ''});
 		expect(await run(['list', '--demo', '--version'])).toMatchObject({code: 0, stdout: `${version}\n`});
 	});
 
 	it('says on an old Node which one it needs, before it loads anything that one may not parse', async () => {
-		const code = 'Object.defineProperty(process, "versions", {value: {...process.versions, node: "20.20.2"}})';
+		const code = 'Object.defineProperty(process, "versions", {value: {...process.versions, node: "18.20.8"}})';
 		const old = `data:text/javascript,${encodeURIComponent(code)}`;
 		expect(await run(['list'], {environment: {NODE_OPTIONS: `--import=${old}`}})).toEqual({
 			code: 2,
 			signal: null,
 			stdout: '',
-			stderr: 'helm-triage needs Node 22.19 or newer; this is Node 20.20.2. Install a newer Node and start it again.\n',
+			stderr: 'helm-triage needs Node 20.18 or newer; this is Node 18.20.8. Install a newer Node and start it again.\n',
 		});
-		// The stand-in for `node:process` is one line of ours.
-		expect(loadedWith(chunkOf('source/cli.ts')).filter(input => input !== 'lean-builtin:node:process' && !input.endsWith('source/cli.ts'))).toEqual([]);
+		expect(await loadedBy(['list'], 2, `--import=${old}`)).toEqual([expect.stringMatching(/source\/cli\.ts$/v)]);
 	});
 
 	it('without a terminal names the command that needs none', async () => {

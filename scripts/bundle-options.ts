@@ -1,0 +1,20 @@
+import type {BuildOptions} from 'esbuild';
+import {slimKubernetesClient} from './slim-kubernetes-client.ts';
+
+/** The esbuild options shared by the build and the benchmarks. */
+export const bundleOptions = {
+	bundle: true,
+	splitting: true,
+	format: 'esm',
+	platform: 'node',
+	target: 'node20',
+	minify: true,
+	jsx: 'automatic',
+	external: ['react-devtools-core'],
+	legalComments: 'none',
+	// React's development build doubles the cost of each frame.
+	define: {'process.env.NODE_ENV': '"production"'},
+	// Bundled CommonJS modules call `require`, which ES modules lack.
+	banner: {js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);'},
+	plugins: [slimKubernetesClient],
+} satisfies BuildOptions;
