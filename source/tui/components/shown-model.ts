@@ -19,3 +19,6 @@ export type ShownModel<T> = T extends string
 		: T extends object
 			? {readonly [K in keyof T]: K extends RoleKey ? Role<T[K]> : ShownModel<T[K]>}
 			: T;
+
+/** What a view receives: its redacted model and the space to fill. */
+export type ViewProperties<Model> = {readonly model: ShownModel<Model>; readonly columns: number; readonly height: number};

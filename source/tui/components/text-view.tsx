@@ -1,15 +1,12 @@
 import type {ReactElement} from 'react';
 import type {Shown} from '../../core/text/shown.ts';
+import type {SaidModel, TextModel} from '../state/text-model.ts';
 import {useGlyphs} from '../theme/context.ts';
 import type {Tone} from '../theme/tones.ts';
 import {Lines} from './lines.tsx';
-import {
-	blankLine,
-	gap,
-	line,
-	piece,
-	spread,
-} from './piece.ts';
+import {blankLine, gap, line, piece, spread} from './piece.ts';
+import {SaidView} from './said-view.tsx';
+import type {ViewProperties} from './shown-model.ts';
 import {paneLines, type PaneView} from './text-pane.ts';
 
 /** A long text under its title; `aside` says in one line how to read it, null where that needs no saying. */
@@ -30,3 +27,8 @@ export const TextView = ({model: {title, where, aside, pane, tones}, columns, he
 	const below = aside === null ? blankLine : line(gap(1), piece(aside, 'quiet'));
 	return <Lines lines={[head, below, ...paneLines({...pane, tones}, columns, height - 2, glyphs)]} columns={columns} height={height}/>;
 };
+
+/** The view for any screen that shows one text, or a notice until that text has loaded. */
+export const TextScreenView = ({model: {body}, columns, height}: ViewProperties<{readonly body: TextModel | SaidModel}>): ReactElement => body.kind === 'said'
+	? <SaidView model={body} columns={columns} height={height}/>
+	: <TextView model={body} columns={columns} height={height}/>;

@@ -1,8 +1,6 @@
 import {bind, type Binding} from '../keys/binding.ts';
-import {whyNotLeave as whyNotLeaveGroup} from '../screens/group/state.ts';
-import {whyNotLeave} from '../screens/plan/state.ts';
-import {modalBindings} from './modals.ts';
-import {screenBindings} from './screens.ts';
+import {getModal} from '../modals/registry.ts';
+import {getScreen} from '../screens/registry.ts';
 import {type RootState, topModal, topScreen} from './state.ts';
 
 /** Whether something is being written: Helm runs. */
@@ -10,7 +8,7 @@ export const isWriting = ({running}: RootState): boolean => running.some(({mode}
 
 const whyNotQuit = (state: RootState): string => {
 	const {state: screen} = topScreen(state);
-	return (screen.kind === 'plan' ? whyNotLeave(screen) : (screen.kind === 'group' ? whyNotLeaveGroup(screen) : null)) ?? 'something is being changed';
+	return getScreen(screen.kind).busyReason?.(screen) ?? 'something is being changed';
 };
 
 const everywhere = (state: RootState): readonly Binding[] => [
@@ -31,7 +29,8 @@ const answered = (binding: Binding, {world}: RootState['ground']): Binding => wo
 /** All keys in force, those of the modal on top first, then of the screen, then those that work everywhere. */
 export const bindingsInForce = (state: RootState): readonly Binding[] => {
 	const modal = topModal(state);
-	const own = modal === null ? screenBindings(topScreen(state).state) : modalBindings(modal);
+	const {state: screen} = topScreen(state);
+	const own = modal === null ? getScreen(screen.kind).bindings(screen) : getModal(modal.kind).bindings;
 	// In a modal that takes letters only keys that type nothing work from outside.
 	const outer = modal === null ? everywhere(state) : everywhere(state).filter(({verb}) => ['stop', 'suspend', 'redraw'].includes(verb));
 	// Files cannot be acted on either, but a rollback of them may be rehearsed: the plan says that it is one.

@@ -1,37 +1,93 @@
+import {percent} from '../../core/text/numbers.ts';
+import {span} from '../../core/text/times.ts';
 import {type Binding, keyLabel} from '../keys/binding.ts';
-import {type AskModel, selectAsk} from '../modals/ask/select.ts';
-import {type FilterModel, selectFilter} from '../modals/filter/select.ts';
-import {type HelpModel, selectHelp} from '../modals/help/select.ts';
-import {type MachineModel, selectMachine} from '../modals/machine/select.ts';
-import {type PaletteModel, selectPalette} from '../modals/palette/select.ts';
-import {type BackupsModel, selectBackups} from '../screens/backups/select.ts';
-import {type DiffModel, selectDiff} from '../screens/diff/select.ts';
-import {type GroupModel, selectGroup} from '../screens/group/select.ts';
-import {type ObjectModel, selectObject} from '../screens/object/select.ts';
-import {type PageModel, selectPage} from '../screens/page/select.ts';
-import {type PlanModel, selectPlan} from '../screens/plan/select.ts';
-import {type RepairsModel, selectRepairs} from '../screens/repairs/select.ts';
-import {type ReleaseModel, selectRelease, selectTabs} from '../screens/release/select.ts';
-import {type ReleasesModel, selectReleases} from '../screens/releases/select.ts';
+import {getModal, type ModalModel} from '../modals/registry.ts';
+import {getScreen, type ScreenModel} from '../screens/registry.ts';
 import type {FlashTone} from '../state/intent.ts';
-import type {Tone} from '../state/model.ts';
+import type {Loading} from '../state/loading.ts';
+import {type Tone, type Toned, toned} from '../state/model.ts';
+import type {TabLabel} from '../state/screen.ts';
 import {fitsScreen} from '../state/size.ts';
 import {bindingsInForce} from './bindings.ts';
-import {bodyRows, footRows} from './layout.ts';
-import {type HeaderSource, selectHeader} from './select-header.ts';
-import {
-	type ModalState,
-	type RootState,
-	type ScreenState,
-	topModal,
-	topScreen,
-} from './state.ts';
-import {surroundingsOf} from './surroundings.ts';
+import {bodyRows, footRows, type RootState, surroundingsOf, topModal, topScreen} from './state.ts';
 
-export type HintSource = {readonly key: string; readonly words: string};
+type HeaderSource = {
+	readonly crumbs: readonly string[];
+	readonly title: Toned | null;
+	readonly readOnly: string | null;
+	readonly helm: Toned;
+	readonly mark: Toned | null;
+	readonly fresh: Toned;
+};
 
-export type BodyModel = ReleasesModel | ReleaseModel | PlanModel | GroupModel | PageModel | ObjectModel | DiffModel | BackupsModel | RepairsModel | HelpModel | PaletteModel | MachineModel;
-export type FootModel = FilterModel | AskModel;
+const placeCrumbs = ({ground: {world, place}}: RootState): readonly string[] => {
+	switch (world) {
+		case 'demo': {
+			return [place.context ?? 'demo'];
+		}
+
+		case 'folder': {
+			return ['files'];
+		}
+
+		case 'cluster': {
+			return [place.context ?? place.server ?? 'in this cluster'];
+		}
+	}
+};
+
+const progressWords = ({progress}: Loading<unknown>): string => progress === null ? 'reading …' : (progress.total === null ? `${progress.what} ${progress.done}` : `reading ${percent(progress.done, progress.total)}`);
+
+const freshness = (reading: Loading<unknown>, now: number): Toned | null => {
+	if (reading.busy) {
+		return toned(progressWords(reading), 'progress');
+	}
+
+	if (reading.at === null) {
+		return reading.problem === null ? null : toned('not read', 'bad');
+	}
+
+	const read = `read ${span((now - reading.at) / 1000, 'sentence')} ago`;
+	return reading.problem === null ? toned(read, 'quiet') : toned(`${read}, then failed`, 'attention');
+};
+
+/** A demo is said in a tone that nobody overlooks. */
+const markOf = ({ground}: RootState): Toned | null => {
+	const {mark} = ground.place;
+	return mark === null ? null : toned(mark, ground.world === 'demo' ? 'attention' : 'quiet');
+};
+
+/** What is read from files gets no older: only what is being read is said. */
+const freshOf = ({ground: {world}, now}: RootState, loading: Loading<unknown> | undefined): Toned => loading === undefined || (world === 'folder' && !loading.busy) ? toned('') : freshness(loading, now) ?? toned('');
+
+const helmOf = ({helm: {found, problem}, ground}: RootState): Toned => {
+	if (ground.world === 'folder') {
+		return toned('', 'quiet');
+	}
+
+	if (found !== null) {
+		const tone: Tone = found.supported ? 'quiet' : 'attention';
+		return toned(`helm ${found.version.replace(/^v/v, '')}${found.supported ? '' : ', commands only'}`, tone);
+	}
+
+	return problem === null ? toned('helm …', 'quiet') : toned('no Helm', 'attention');
+};
+
+/** The header: where, with what, how fresh. It is the same on every screen. */
+const selectHeader = (state: RootState): HeaderSource => {
+	const {state: screen} = topScreen(state);
+	const {crumbs, title = null, loading} = getScreen(screen.kind).header(screen, state.ground);
+	return {
+		crumbs: [...placeCrumbs(state), ...crumbs],
+		title,
+		readOnly: state.ground.readOnly ? 'read-only' : null,
+		helm: helmOf(state),
+		mark: markOf(state),
+		fresh: freshOf(state, loading),
+	};
+};
+
+type HintSource = {readonly key: string; readonly words: string};
 
 /** A whole frame, every text of it in full length and not yet redacted. */
 export type FrameSource =
@@ -39,10 +95,10 @@ export type FrameSource =
 	| {
 		readonly kind: 'frame';
 		readonly header: HeaderSource;
-		readonly tabs: ReadonlyArray<{readonly digit: string; readonly label: string; readonly current: boolean}> | null;
-		readonly body: BodyModel;
+		readonly tabs: readonly TabLabel[] | null;
+		readonly body: ScreenModel | ModalModel;
 		readonly height: number;
-		readonly foot: FootModel | null;
+		readonly foot: ModalModel | null;
 		readonly footHeight: number;
 		readonly flash: {readonly tone: Tone; readonly text: string} | null;
 		readonly hints: readonly HintSource[];
@@ -50,85 +106,6 @@ export type FrameSource =
 	};
 
 const flashTones: Readonly<Record<FlashTone, Tone>> = {said: 'plain', done: 'fine', wrong: 'bad'};
-
-const selectScreen = (state: ScreenState, root: RootState): BodyModel => {
-	const surroundings = surroundingsOf(root);
-	switch (state.kind) {
-		case 'releases': {
-			return selectReleases(state, surroundings);
-		}
-
-		case 'release': {
-			return selectRelease(state, surroundings);
-		}
-
-		case 'plan': {
-			return selectPlan(state, surroundings);
-		}
-
-		case 'group': {
-			return selectGroup(state, surroundings);
-		}
-
-		case 'page': {
-			return selectPage(state, surroundings);
-		}
-
-		case 'object': {
-			return selectObject(state, surroundings);
-		}
-
-		case 'diff': {
-			return selectDiff(state, surroundings);
-		}
-
-		case 'backups': {
-			return selectBackups(state, surroundings);
-		}
-
-		case 'repairs': {
-			return selectRepairs(state);
-		}
-	}
-};
-
-/** A modal that covers the body; null for one that stands at the foot. */
-const covering = (modal: ModalState, height: number): BodyModel | null => {
-	switch (modal.kind) {
-		case 'help': {
-			return selectHelp(modal, height);
-		}
-
-		case 'palette': {
-			return selectPalette(modal, height);
-		}
-
-		case 'machine': {
-			return selectMachine(modal, height);
-		}
-
-		case 'filter':
-		case 'ask': {
-			return null;
-		}
-	}
-};
-
-const selectFoot = (modal: ModalState | null): FootModel | null => {
-	switch (modal?.kind) {
-		case 'filter': {
-			return selectFilter(modal);
-		}
-
-		case 'ask': {
-			return selectAsk(modal);
-		}
-
-		default: {
-			return null;
-		}
-	}
-};
 
 const hintOf = ({keys, hint}: Binding): HintSource => ({key: keyLabel(keys[0] ?? ''), words: hint ?? ''});
 
@@ -144,15 +121,18 @@ export const selectFrame = (state: RootState): FrameSource => {
 	const screen = topScreen(state).state;
 	const modal = topModal(state);
 	const height = bodyRows(state);
+	const footHeight = footRows(state);
+	const {tabs, select} = getScreen(screen.kind);
+	const modalModel = modal === null ? null : getModal(modal.kind).select(modal, height);
 	const hinted = bindingsInForce(state).filter(({hint, unavailable}) => hint !== null && unavailable === null);
 	return {
 		kind: 'frame',
 		header: selectHeader(state),
-		tabs: screen.kind === 'release' ? selectTabs(screen) : null,
-		body: (modal === null ? null : covering(modal, height)) ?? selectScreen(screen, state),
+		tabs: tabs?.(screen) ?? null,
+		body: modalModel !== null && footHeight === 0 ? modalModel : select(screen, surroundingsOf(state)),
 		height,
-		foot: selectFoot(modal),
-		footHeight: footRows(state),
+		foot: footHeight === 0 ? null : modalModel,
+		footHeight,
 		flash: state.flash === null ? null : {tone: flashTones[state.flash.tone], text: state.flash.text},
 		hints: hinted.filter(({verb}) => !lasting.has(verb)).map(binding => hintOf(binding)),
 		lastHints: hinted.filter(({verb}) => lasting.has(verb)).map(binding => hintOf(binding)),

@@ -1,33 +1,18 @@
-import type {AskState} from '../modals/ask/state.ts';
-import type {FilterState} from '../modals/filter/state.ts';
-import type {HelpState} from '../modals/help/state.ts';
-import type {MachineState} from '../modals/machine/state.ts';
-import type {PaletteState} from '../modals/palette/state.ts';
-import type {BackupsState} from '../screens/backups/state.ts';
-import type {DiffState} from '../screens/diff/state.ts';
-import type {GroupState} from '../screens/group/state.ts';
-import type {ObjectState} from '../screens/object/state.ts';
-import type {PageState} from '../screens/page/state.ts';
-import type {PlanState} from '../screens/plan/state.ts';
-import type {RepairsState} from '../screens/repairs/state.ts';
-import {initialReleases, type ReleasesState} from '../screens/releases/state.ts';
-import type {ReleaseState} from '../screens/release/state.ts';
+import {getModal, type ModalState} from '../modals/registry.ts';
+import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
 import type {Mode, Use} from '../state/effect.ts';
 import type {FlashTone} from '../state/intent.ts';
 import type {Size} from '../state/size.ts';
-import type {Ground, HelmState} from '../state/surroundings.ts';
-
-export type ScreenState = ReleasesState | ReleaseState | PlanState | GroupState | PageState | ObjectState | DiffState | BackupsState | RepairsState;
-export type ModalState = HelpState | PaletteState | FilterState | AskState | MachineState;
+import type {Ground, HelmState, Surroundings} from '../state/surroundings.ts';
 
 /** A screen on the stack; reports of effects find it by its id. */
-export type ScreenLayer = {readonly id: string; readonly state: ScreenState};
+type ScreenLayer = {readonly id: string; readonly state: ScreenState};
 
 /** One line about what just happened. Errors stay until a key is pressed. */
-export type Flash = {readonly tone: FlashTone; readonly text: string; readonly at: number};
+type Flash = {readonly tone: FlashTone; readonly text: string; readonly at: number};
 
 /** An effect that is under way. */
-export type RunningEffect = {readonly owner: string; readonly key: string; readonly use: Use; readonly mode: Mode};
+type RunningEffect = {readonly owner: string; readonly key: string; readonly use: Use; readonly mode: Mode};
 
 /** Everything that the terminal UI knows. Screens and modals are stacks: what is open is what is on them. */
 export type RootState = {
@@ -46,7 +31,7 @@ export type RootState = {
 
 /** The state at start. */
 export const initialRoot = (ground: Ground, size: Size, now: number): RootState => ({
-	screens: [{id: 'screen-0', state: initialReleases}], modals: [], serial: 1, ground, size, now, helm: {found: null, problem: null}, flash: null, running: [],
+	screens: [{id: 'screen-0', state: openScreen({kind: 'open-releases'}, ground)}], modals: [], serial: 1, ground, size, now, helm: {found: null, problem: null}, flash: null, running: [],
 });
 
 /** The screen on top. */
@@ -54,3 +39,23 @@ export const topScreen = ({screens}: RootState): ScreenLayer => screens.at(-1)!;
 
 /** The modal on top; null when none is open. */
 export const topModal = ({modals}: RootState): ModalState | null => modals.at(-1) ?? null;
+
+/** Rows that a modal takes at the foot of the screen; one that covers the body takes none. */
+export const footRows = (state: RootState): number => {
+	const modal = topModal(state);
+	return modal === null ? 0 : getModal(modal.kind).footerRows?.(modal, state.size) ?? 0;
+};
+
+/** Rows of header, tabs and rule. */
+const headRows = (state: RootState): number => getScreen(topScreen(state).state.kind).tabs === undefined ? 2 : 3;
+
+/** Rows of flash and hints. */
+const lastRows = 2;
+
+/** Rows of the body: what is left of the terminal, so that a frame is exactly as high. */
+export const bodyRows = (state: RootState): number => Math.max(state.size.rows - headRows(state) - lastRows - footRows(state), 1);
+
+/** What a screen may look at beside its own state. */
+export const surroundingsOf = (state: RootState): Surroundings => ({
+	...state.ground, size: state.size, height: bodyRows(state), now: state.now, helm: state.helm,
+});

@@ -1,33 +1,70 @@
-import type {Keystroke} from '../keys/keystroke.ts';
 import {bindingFor} from '../keys/binding.ts';
+import type {Keystroke} from '../keys/keystroke.ts';
 import type {Verb} from '../keys/table.ts';
-import {openHelp} from '../modals/help/state.ts';
-import {openPalette} from '../modals/palette/state.ts';
-import type {Command, EffectEvent} from '../state/effect.ts';
-import type {Intent} from '../state/intent.ts';
+import {getModal, isModal} from '../modals/registry.ts';
+import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
+import {type Command, type EffectEvent, writes} from '../state/effect.ts';
+import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent} from '../state/modal.ts';
 import type {Outcome, ScreenEvent} from '../state/outcome.ts';
 import {bindingsInForce, isWriting} from './bindings.ts';
-import {fade, flash} from './flash.ts';
-import {bodyRows} from './layout.ts';
 import type {Message} from './message.ts';
-import {modalFor, updateModal} from './modals.ts';
-import {
-	done,
-	each,
-	type Next,
-	andThen,
-} from './next.ts';
-import {openedBy, updateScreen} from './screens.ts';
-import {
-	type RootState,
-	type ScreenState,
-	topModal,
-	topScreen,
-} from './state.ts';
-import {surroundingsOf} from './surroundings.ts';
-import {screenTitle} from './titles.ts';
-import {track} from './track.ts';
+import {bodyRows, type RootState, surroundingsOf, topModal, topScreen} from './state.ts';
+
+/** What an update gives: the next state, and what is to be done. */
+type Next = {readonly state: RootState; readonly commands: readonly Command[]};
+
+/** A state with what is to be done. */
+const done = (state: RootState, commands: readonly Command[] = []): Next => ({state, commands});
+
+/** Goes on from a state that was reached, keeping what was to be done on the way. */
+const andThen = ({state, commands}: Next, step: (state: RootState) => Next): Next => {
+	const following = step(state);
+	return {state: following.state, commands: [...commands, ...following.commands]};
+};
+
+/** Takes one step after the other for each item. */
+const each = <T>(start: Next, items: readonly T[], step: (state: RootState, item: T) => Next): Next => {
+	let reached = start;
+	for (const item of items) {
+		reached = andThen(reached, state => step(state, item));
+	}
+
+	return reached;
+};
+
+/** Milliseconds after which a line about what just happened goes by itself. */
+const flashFor = 5000;
+
+/** Says one line about what just happened. */
+const flash = (state: RootState, tone: FlashTone, text: string): RootState => ({...state, flash: {tone, text, at: state.now}});
+
+/** Takes an old line away; one about something that went wrong stays until a key is pressed. */
+const fade = (state: RootState): RootState => state.flash !== null && state.flash.tone !== 'wrong' && state.now - state.flash.at >= flashFor ? {...state, flash: null} : state;
+
+/** Keeps count of what is under way, by the reports of effects. */
+const track = (state: RootState, owner: string, {use, key, report}: EffectEvent): RootState => {
+	const others = state.running.filter(running => running.owner !== owner || running.key !== key);
+	switch (report.kind) {
+		case 'started': {
+			return {
+				...state, running: [...others, {
+					owner, key, use, mode: writes.has(use) ? 'exclusive' : 'latest',
+				}],
+			};
+		}
+
+		case 'ended':
+		case 'stopped': {
+			return {...state, running: others};
+		}
+
+		case 'step':
+		case 'refused': {
+			return state;
+		}
+	}
+};
 
 const replaceScreen = (state: RootState, id: string, screen: ScreenState): RootState => {
 	const [first, ...rest] = state.screens.map(layer => layer.id === id ? {id, state: screen} : layer);
@@ -43,7 +80,7 @@ const settleScreen = (state: RootState, id: string, {state: screen, effects, int
 
 const toScreen = (state: RootState, id: string, event: ScreenEvent): Next => {
 	const layer = state.screens.find(candidate => candidate.id === id);
-	return layer === undefined ? done(state) : settleScreen(state, id, updateScreen(layer.state, event, surroundingsOf(state)));
+	return layer === undefined ? done(state) : settleScreen(state, id, getScreen(layer.state.kind).update(layer.state, event, surroundingsOf(state)));
 };
 
 const toTop = (state: RootState, event: ScreenEvent): Next => toScreen(state, topScreen(state).id, event);
@@ -68,16 +105,6 @@ const pop = (state: RootState): Next => {
 
 /** Does what a screen or modal asked for. */
 const obey = (state: RootState, intent: Intent): Next => {
-	const screen = openedBy(intent, state.ground);
-	if (screen !== null) {
-		return push(state, screen);
-	}
-
-	const modal = modalFor(intent);
-	if (modal !== null) {
-		return done({...state, modals: [...state.modals, modal]});
-	}
-
 	switch (intent.kind) {
 		case 'back': {
 			return pop(state);
@@ -114,7 +141,9 @@ const obey = (state: RootState, intent: Intent): Next => {
 		}
 
 		default: {
-			return done(state);
+			return isModal(intent)
+				? done({...state, modals: [...state.modals, getModal(intent.kind).open(intent)]})
+				: push(state, openScreen(intent, state.ground));
 		}
 	}
 };
@@ -136,12 +165,13 @@ const stopOrQuit = (state: RootState): Next => {
 const onOwnVerb = (state: RootState, verb: Verb): Next | null => {
 	switch (verb) {
 		case 'help': {
-			return done({...state, modals: [...state.modals, openHelp(screenTitle(topScreen(state).state), bindingsInForce(state))]});
+			const {state: screen} = topScreen(state);
+			return obey(state, {kind: 'help', title: getScreen(screen.kind).helpTitle(screen), bindings: bindingsInForce(state)});
 		}
 
 		case 'palette': {
 			const commands = bindingsInForce(state).filter(binding => binding.group !== 'move' && binding.verb !== 'palette');
-			return done({...state, modals: [...state.modals, openPalette(commands)]});
+			return obey(state, {kind: 'palette', bindings: commands});
 		}
 
 		case 'redraw': {
@@ -170,7 +200,7 @@ const onVerb = (state: RootState, verb: Verb): Next => onOwnVerb(state, verb) ??
 
 const toModal = (state: RootState, event: ModalEvent): Next => {
 	const modal = topModal(state)!;
-	const outcome = updateModal(modal, event, bodyRows(state));
+	const outcome = getModal(modal.kind).update(modal, event, bodyRows(state));
 	const below = state.modals.slice(0, -1);
 	const settled = done({...state, modals: outcome.close ? below : [...below, outcome.state]});
 	return each(settled, outcome.intents, obey);

@@ -1,12 +1,7 @@
-import type {ObjectDrift} from '../../core/drift/types.ts';
-import type {GroupAction} from '../../core/group/types.ts';
-import type {History, ReleaseRow} from '../../core/ledger/types.ts';
 import type {Verb} from '../keys/table.ts';
+import type {OpenModalIntent} from '../modals/registry.ts';
+import type {OpenScreenIntent} from '../screens/registry.ts';
 import type {ReleaseName} from './effect.ts';
-import type {Goal} from './goal.ts';
-import type {MachineUse} from './machine.ts';
-import type {Question} from './question.ts';
-import type {Word} from './word.ts';
 
 /** The tabs of a release. Each keeps its digit from the first day; a missing one leaves a gap. */
 export const tabs = ['decision', 'history', 'drift', 'live', 'values', 'manifest', 'hooks', 'record'] as const;
@@ -23,18 +18,8 @@ export type FlashTone = 'said' | 'done' | 'wrong';
 
 /** What a screen or modal asks of the root, which alone knows the other screens. */
 export type Intent =
-	| {readonly kind: 'open-release'; readonly release: ReleaseName; readonly row: ReleaseRow | null; readonly tab: Tab}
-	| {readonly kind: 'open-plan'; readonly release: ReleaseName; readonly goal: Goal; readonly word: Word | null}
-	| {readonly kind: 'open-group'; readonly action: GroupAction; readonly releases: readonly ReleaseName[]}
-	/** Of one release, or of all (null). */
-	| {readonly kind: 'open-backups'; readonly release: ReleaseName | null}
-	| {readonly kind: 'open-repairs'; readonly release: ReleaseName; readonly word: Word | null}
-	| {readonly kind: 'open-page'; readonly row: string}
-	| {readonly kind: 'open-object'; readonly release: ReleaseName; readonly revision: number | null; readonly object: ObjectDrift}
-	| {readonly kind: 'open-diff'; readonly release: ReleaseName; readonly history: History; readonly before: number; readonly after: number}
-	| {readonly kind: 'open-machine'; readonly use: MachineUse}
-	| {readonly kind: 'ask'; readonly question: Question}
-	| {readonly kind: 'filter'; readonly text: string; readonly prompt: string}
+	| OpenScreenIntent
+	| OpenModalIntent
 	| {readonly kind: 'back'}
 	| {readonly kind: 'flash'; readonly tone: FlashTone; readonly text: string}
 	| {readonly kind: 'copy'; readonly text: string; readonly said: string}

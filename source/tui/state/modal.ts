@@ -1,6 +1,8 @@
+import type {Binding} from '../keys/binding.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
 import type {Verb} from '../keys/table.ts';
 import type {Intent} from './intent.ts';
+import type {Size} from './size.ts';
 
 /** What reaches a modal: a verb of its bindings, or a key or pasted text that none of them took. */
 export type ModalEvent =
@@ -16,3 +18,14 @@ export const stay = <S>(state: S, ...intents: readonly Intent[]): ModalOutcome<S
 
 /** The modal goes. */
 export const close = <S>(state: S, ...intents: readonly Intent[]): ModalOutcome<S> => ({state, close: true, intents});
+
+/** The behavior of a modal as pure functions. `modals/registry.ts` pairs it with a view. */
+export type Modal<State, Model, Input> = {
+	/** Creates the initial state from the fields of the intent whose kind is the modal's id. */
+	readonly open: (input: Input) => State;
+	readonly update: (state: State, event: ModalEvent, height: number) => ModalOutcome<State>;
+	readonly select: (state: State, height: number) => Model;
+	readonly bindings: readonly Binding[];
+	/** Height of a modal that appears below the screen. Without it, the modal covers the screen. */
+	readonly footerRows?: (state: State, size: Size) => number;
+};

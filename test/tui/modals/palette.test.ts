@@ -1,8 +1,9 @@
-/** What the command palette finds by a few letters. */
 import {describe, expect, it} from 'vitest';
 import {bind} from '../../../source/tui/keys/binding.ts';
 import type {Verb} from '../../../source/tui/keys/table.ts';
-import {matching} from '../../../source/tui/modals/palette/match.ts';
+import {matching} from '../../../source/tui/modals/palette.tsx';
+
+/** What the command palette finds by a few letters. */
 
 const bindings = [
 	bind('runbook', {label: 'read the runbook page'}),

@@ -1,15 +1,15 @@
 import {describe, expect, it} from 'vitest';
 import {noConfig} from '../../../source/core/config/types.ts';
-import {triage} from '../../../source/core/runbook/triage.ts';
 import {fail, ok} from '../../../source/core/problem/problem.ts';
 import type {Act} from '../../../source/core/report/acts.ts';
-import {gatherFacts} from '../../../source/use-cases/gather-facts.ts';
-import {type ReleaseState, initialRelease} from '../../../source/tui/screens/release/state.ts';
-import {type HistoryModel, selectHistory} from '../../../source/tui/screens/release/history/select.ts';
-import {selectRelease} from '../../../source/tui/screens/release/select.ts';
+import {triage} from '../../../source/core/runbook/triage.ts';
+import {type HistoryModel, selectHistory} from '../../../source/tui/screens/release/history/model.ts';
+import {selectRelease} from '../../../source/tui/screens/release/model.ts';
+import {initialRelease, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
-import type {Surroundings} from '../../../source/tui/state/surroundings.ts';
 import {drawMachine, machineUse} from '../../../source/tui/state/machine.ts';
+import type {Surroundings} from '../../../source/tui/state/surroundings.ts';
+import {gatherFacts} from '../../../source/use-cases/gather-facts.ts';
 import {began, historyOf, type Told} from '../../core/plan/release.ts';
 
 const surroundings: Surroundings = {

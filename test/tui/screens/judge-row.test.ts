@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ReleaseRow} from '../../../source/core/ledger/types.ts';
-import {inOrder, filtered} from '../../../source/tui/screens/releases/arrange.ts';
 import {judgeRow, kindOf} from '../../../source/tui/screens/releases/judge-row.ts';
+import {filtered, inOrder} from '../../../source/tui/screens/releases/state.ts';
 import {rowOf} from '../root/rows.ts';
 
 /** One hour after the rows were written. */

@@ -1,25 +1,16 @@
 import type {ReactElement} from 'react';
 import {words} from '../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../core/text/width.ts';
-import {Lines} from '../../components/lines.tsx';
 import {cursorPieces} from '../../components/cursor.ts';
+import {Lines} from '../../components/lines.tsx';
 import {paragraph} from '../../components/paragraph.ts';
-import {
-	blankLine,
-	gap,
-	line,
-	type LineSpec,
-	type Piece,
-	piece,
-	spread,
-} from '../../components/piece.ts';
+import {blankLine, gap, line, type LineSpec, type Piece, piece, spread} from '../../components/piece.ts';
 import {SaidView} from '../../components/said-view.tsx';
-import type {ShownModel} from '../../components/shown-model.ts';
+import type {ShownModel, ViewProperties} from '../../components/shown-model.ts';
 import {useGlyphs} from '../../theme/context.ts';
 import type {Glyphs} from '../../theme/glyphs.ts';
-import type {BackupRowModel, BackupsModel, ListModel} from './select.ts';
+import type {BackupRowModel, BackupsModel, ListModel} from './model.ts';
 
-type Properties = {readonly model: ShownModel<BackupsModel>; readonly columns: number; readonly height: number};
 type Row = ShownModel<BackupRowModel>;
 
 const titles = {
@@ -57,7 +48,7 @@ const backupsBody = (model: ShownModel<ListModel>, columns: number, height: numb
 };
 
 /** What was saved before something was changed, and whether it can be put back. */
-export const BackupsView = ({model: {body}, columns, height}: Properties): ReactElement => {
+export const BackupsView = ({model: {body}, columns, height}: ViewProperties<BackupsModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	return body.kind === 'said'
 		? <SaidView model={body} columns={columns} height={height}/>

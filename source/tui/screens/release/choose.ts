@@ -7,17 +7,9 @@ import {next, type Outcome} from '../../state/outcome.ts';
 import {settle} from '../../state/scroll.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {withText} from '../../state/text-pane.ts';
-import {compare} from './drift/update.ts';
-import {historyRows} from './layout.ts';
-import {recordText} from './record/text.ts';
-import {
-	chosenRevision,
-	isDriftTab,
-	isPartTab,
-	partOf,
-	type ReleaseState,
-	revisionsOf,
-} from './state.ts';
+import {compare} from './drift/model.ts';
+import {recordText} from './record.ts';
+import {chosenRevision, historyRows, isDriftTab, isPartTab, partOf, type ReleaseState, revisionsOf} from './state.ts';
 
 type Next = Outcome<ReleaseState>;
 

@@ -1,22 +1,17 @@
 import type {ReleaseRow, Revision} from '../../../core/ledger/types.ts';
-import type {Act} from '../../../core/report/acts.ts';
 import {watching} from '../../../core/lock/words.ts';
 import type {ToldLine} from '../../../core/print/told.ts';
-import type {
-	DriftText,
-	Opened,
-	PartName,
-	PartText,
-	ReleaseName,
-} from '../../state/effect.ts';
+import type {Act} from '../../../core/report/acts.ts';
+import type {DriftText, Opened, PartName, PartText, ReleaseName} from '../../state/effect.ts';
 import type {Tab} from '../../state/intent.ts';
 import {type Loading, notLoaded} from '../../state/loading.ts';
 import {atTop, type ListPosition} from '../../state/scroll.ts';
+import type {Surroundings} from '../../state/surroundings.ts';
 import {emptyPane, type TextPane} from '../../state/text-pane.ts';
 import type {Word} from '../../state/word.ts';
 
 /** A text tab: which revision and part its text is of, and where the person is in it. */
-export type PartTab = {readonly text: Loading<PartText>; readonly of: string | null; readonly pane: TextPane};
+type PartTab = {readonly text: Loading<PartText>; readonly of: string | null; readonly pane: TextPane};
 
 /** An opened release. */
 export type ReleaseState = {
@@ -59,7 +54,7 @@ export type ObjectsText = {
 };
 
 /** What the tabs drift and live show: one comparison, and each of its texts. */
-export type DriftTab = {
+type DriftTab = {
 	readonly text: Loading<DriftText>;
 	/** Revision and method that were asked for; null before. */
 	readonly of: string | null;
@@ -108,3 +103,9 @@ export const revisionsOf = (state: ReleaseState): readonly Revision[] => state.o
 
 /** The revision that all tabs are about. */
 export const chosenRevision = (state: ReleaseState): Revision | null => revisionsOf(state)[state.history.cursor] ?? null;
+
+/** Columns from which the state machine stands at the left of the history. */
+export const machineFrom = 150;
+
+/** Rows by which a page of the history moves: titles, and what stands below the records, take some. */
+export const historyRows = ({height}: Surroundings): number => Math.max(height - 6, 1);

@@ -3,35 +3,74 @@ import type {EffectEvent} from '../../state/effect.ts';
 import {type Tab, tabs} from '../../state/intent.ts';
 import {follow} from '../../state/loading.ts';
 import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
+import {textRoom} from '../../state/pane-rows.ts';
 import {settle} from '../../state/scroll.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
+import {readOn, search, type TextPane, withText} from '../../state/text-pane.ts';
 import {askWord, otherLock} from '../../state/word.ts';
-import {
-	choose,
-	openTab,
-	reading,
-	readingAgain,
-} from './choose.ts';
 import {adopting, objectsQuestion, onAct} from './act.ts';
-import {onDecision} from './decision/update.ts';
-import {onCompared, onDrift} from './drift/update.ts';
-import {onHistory} from './history/update.ts';
-import {historyRows} from './layout.ts';
-import {
-	chosenRevision,
-	isPartTab,
-	isWatching,
-	type ReleaseState,
-	revisionsOf,
-} from './state.ts';
-import {
-	onPart,
-	onText,
-	paneOf,
-	searchText,
-} from './text/update.ts';
+import {choose, openTab, reading, readingAgain, shown} from './choose.ts';
+import {onDecision} from './decision/model.ts';
+import {onCompared, onDrift} from './drift/model.ts';
+import {onHistory} from './history/model.ts';
+import {chosenRevision, historyRows, isDriftTab, isPartTab, isWatching, type PartTabName, type ReleaseState, revisionsOf} from './state.ts';
 
 type Next = Outcome<ReleaseState>;
+
+/** The text of the tab that is open; null where it has none. */
+const paneOf = (state: ReleaseState): TextPane | null => {
+	if (state.tab === 'record') {
+		return state.record;
+	}
+
+	if (isDriftTab(state.tab)) {
+		return state.comparison[state.tab].pane;
+	}
+
+	return isPartTab(state.tab) ? state[state.tab].pane : null;
+};
+
+const withPane = (state: ReleaseState, pane: TextPane): ReleaseState => {
+	const {tab} = state;
+	if (tab === 'record') {
+		return {...state, record: pane};
+	}
+
+	if (isDriftTab(tab)) {
+		return {...state, comparison: {...state.comparison, [tab]: {...state.comparison[tab], pane}}};
+	}
+
+	return isPartTab(tab) ? {...state, [tab]: {...state[tab], pane}} : state;
+};
+
+/** Searches the text of the tab that is open. */
+const searchText = (state: ReleaseState, query: string, surroundings: Surroundings): ReleaseState => {
+	const pane = paneOf(state);
+	return pane === null ? state : withPane(state, search(pane, query, textRoom(surroundings)));
+};
+
+/** What a verb does on a text; null for one that is not about it. */
+const onText = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
+	if (verb === 'next' || verb === 'previous') {
+		return choose(state, state.history.cursor + (verb === 'previous' ? 1 : -1), surroundings);
+	}
+
+	if (verb === 'all' && state.tab === 'values') {
+		return shown({...state, computed: !state.computed});
+	}
+
+	const pane = paneOf(state);
+	const moved = pane === null ? null : readOn(pane, verb, textRoom(surroundings));
+	return moved === null ? null : next(withPane(state, moved));
+};
+
+/** Takes a text in that was asked for. */
+const onPart = (state: ReleaseState, tab: PartTabName, event: Extract<EffectEvent, {use: 'read-part'}>, now: number): ReleaseState => {
+	const before = state[tab];
+	const text = follow(before.text, event.report, now);
+	const pane = text.value === null || text.value === before.text.value ? before.pane : withText(before.pane, text.value.text, true);
+	return {...state, [tab]: {...before, text, pane}};
+};
 
 const askClientDead = (state: ReleaseState): Next => {
 	const revision = state.opened.value?.triage.lock?.revision ?? null;

@@ -1,15 +1,13 @@
 import type {ReactElement} from 'react';
 import {SaidView} from '../../components/said-view.tsx';
-import type {ShownModel} from '../../components/shown-model.ts';
+import type {ViewProperties} from '../../components/shown-model.ts';
 import {TextView} from '../../components/text-view.tsx';
 import {DecisionView} from './decision/view.tsx';
 import {HistoryView} from './history/view.tsx';
-import type {ReleaseModel} from './select.ts';
-
-type Properties = {readonly model: ShownModel<ReleaseModel>; readonly columns: number; readonly height: number};
+import type {ReleaseModel} from './model.ts';
 
 /** An opened release, on the tab that is chosen. */
-export const ReleaseView = ({model: {body}, columns, height}: Properties): ReactElement => {
+export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
 		case 'decision': {
 			return <DecisionView model={body} columns={columns} height={height}/>;

@@ -1,13 +1,17 @@
+import {filterText, filterWords} from '../../../core/ledger/group-releases.ts';
+import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
+import {urgencyOf, worstFirst} from '../../../core/ledger/urgency.ts';
 import {stateKey} from '../../../core/object/stored-object.ts';
 import type {Opened, ReleaseName, Releases} from '../../state/effect.ts';
 import {type Loading, notLoaded} from '../../state/loading.ts';
 import {atTop, type ListPosition} from '../../state/scroll.ts';
+import type {Size} from '../../state/size.ts';
 
 /** Orders of the list; the first is where it starts. */
 export const sorts = ['worst first', 'newest first', 'by name'] as const;
 
-export type Sort = typeof sorts[number];
+type Sort = typeof sorts[number];
 
 /** The list of releases. */
 export type ReleasesState = {
@@ -42,3 +46,98 @@ export const releaseKey = ({namespace, name, driver}: ReleaseRow): string => `${
 
 /** Tells one state of a row's newest record from another. */
 export const rowKey = (row: ReleaseRow): string => stateKey(row.newest.object);
+
+/** Columns from which the decision about the release under the cursor stands at the right. */
+const previewFrom = 140;
+
+/** Whether the preview is drawn. */
+export const previewFits = ({columns}: Size): boolean => columns >= previewFrom;
+
+/** What could not be read, in words; at most two lines, the rest as a number. */
+export const noticesOf = ({releases}: ReleasesState): readonly string[] => {
+	const listing = releases.value?.listing ?? null;
+	const narrowed = listing?.narrowedTo ?? null;
+	const problems = [
+		...releases.problem !== null && releases.value !== null ? [`Not read again: ${releases.problem.message}`] : [],
+		...listing === null ? [] : listing.unread.map(({message}) => message),
+		...narrowed === null ? [] : [`Only namespace ${narrowed} is shown: you may not list all namespaces.`],
+	];
+	return problems.length > 2 ? [problems[0]!, `${problems.length - 1} more things could not be read.`] : problems;
+};
+
+/** Lines above the first release: the summary, what could not be read, the titles of the columns. */
+const linesAbove = (state: ReleasesState): number => 2 + noticesOf(state).length;
+
+/** Rows that the list has for releases. */
+export const listRows = (state: ReleasesState, height: number): number => Math.max(height - linesAbove(state), 1);
+
+const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
+
+const byName = (a: ReleaseRow, b: ReleaseRow): number => compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
+
+const byAge = (a: ReleaseRow, b: ReleaseRow): number => {
+	const difference = compareText(b.updated ?? b.created ?? '', a.updated ?? a.created ?? '');
+	return difference === 0 ? byName(a, b) : difference;
+};
+
+/** Rows in the order that was chosen. */
+export const inOrder = (rows: readonly ReleaseRow[], sort: Sort, clock: LockClock): readonly ReleaseRow[] => {
+	switch (sort) {
+		case 'worst first': {
+			return worstFirst(rows, clock);
+		}
+
+		case 'newest first': {
+			return rows.toSorted(byAge);
+		}
+
+		case 'by name': {
+			return rows.toSorted(byName);
+		}
+	}
+};
+
+/** Whether the order that was chosen may change when one row takes another's place: thousands are not sorted again for a body that says what its labels said. */
+export const movesBy = (before: ReleaseRow, after: ReleaseRow, sort: Sort, clock: LockClock): boolean => {
+	switch (sort) {
+		case 'worst first': {
+			return before.status !== after.status || urgencyOf(before, clock) !== urgencyOf(after, clock);
+		}
+
+		case 'newest first': {
+			return before.updated !== after.updated || before.created !== after.created;
+		}
+
+		case 'by name': {
+			return false;
+		}
+	}
+};
+
+/** Texts of rows, made once: a filter is typed letter by letter over thousands of them. */
+const texts = new WeakMap<ReleaseRow, string>();
+
+const textOf = (row: ReleaseRow): string => {
+	const known = texts.get(row);
+	if (known !== undefined) {
+		return known;
+	}
+
+	const text = filterText(row);
+	texts.set(row, text);
+	return text;
+};
+
+/** The rows that a filter lets through. */
+export const filtered = (rows: readonly ReleaseRow[], filter: string): readonly ReleaseRow[] => {
+	const wanted = filter.trim();
+	if (wanted === '') {
+		return rows;
+	}
+
+	const words = filterWords(wanted);
+	return rows.filter(row => {
+		const text = textOf(row);
+		return words.every(word => text.includes(word));
+	});
+};

@@ -1,5 +1,6 @@
 import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
+import type {Verb} from '../../keys/table.ts';
 import type {EffectRequest} from '../../state/effect.ts';
 import type {Intent} from '../../state/intent.ts';
 import {follow, notLoaded} from '../../state/loading.ts';
@@ -7,15 +8,7 @@ import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
 import {moveCursor, settle} from '../../state/scroll.ts';
 import {lockClock, type ServerClock} from '../../state/server-clock.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
-import type {Verb} from '../../keys/table.ts';
-import {filtered, inOrder, movesBy} from './arrange.ts';
-import {listRows, previewFits} from './layout.ts';
-import {
-	releaseKey,
-	type ReleasesState,
-	rowKey,
-	sorts,
-} from './state.ts';
+import {filtered, inOrder, listRows, movesBy, previewFits, releaseKey, type ReleasesState, rowKey, sorts} from './state.ts';
 
 /** The server's clock as the listing told it. */
 export const clockOf = ({releases}: ReleasesState, now: number): ServerClock => {

@@ -1,25 +1,17 @@
-import type {ReactElement} from 'react';
 import {Box} from 'ink';
+import type {ReactElement} from 'react';
 import {shown, type Shown, words} from '../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../core/text/width.ts';
 import {Lines} from '../../components/lines.tsx';
 import {paragraph} from '../../components/paragraph.ts';
-import {
-	blankLine,
-	gap,
-	line,
-	type LineSpec,
-	type Piece,
-	piece,
-	spread,
-} from '../../components/piece.ts';
-import type {ShownModel} from '../../components/shown-model.ts';
+import {blankLine, gap, line, type LineSpec, type Piece, piece, spread} from '../../components/piece.ts';
 import {fitQualified} from '../../components/qualified.ts';
+import type {ShownModel} from '../../components/shown-model.ts';
 import {Wall, wallWidth} from '../../components/wall.tsx';
 import {useGlyphs} from '../../theme/context.ts';
 import type {Glyphs} from '../../theme/glyphs.ts';
 import {previewWidth, releaseColumns, type ReleaseColumns} from './columns.ts';
-import type {ReleasesModel} from './select.ts';
+import type {ReleasesModel} from './model.ts';
 
 type Model = ShownModel<ReleasesModel>;
 type Properties = {readonly model: Model; readonly columns: number; readonly height: number};

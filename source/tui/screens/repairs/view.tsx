@@ -1,24 +1,15 @@
 import type {ReactElement} from 'react';
 import {words} from '../../../core/text/shown.ts';
-import {Lines} from '../../components/lines.tsx';
 import {cursorPieces} from '../../components/cursor.ts';
+import {Lines} from '../../components/lines.tsx';
 import {paragraph} from '../../components/paragraph.ts';
-import {
-	blankLine,
-	gap,
-	type LineSpec,
-	piece,
-	readableColumns,
-	spread,
-} from '../../components/piece.ts';
+import {blankLine, gap, type LineSpec, piece, readableColumns, spread} from '../../components/piece.ts';
 import {pinnedLines} from '../../components/pinned.ts';
 import {SaidView} from '../../components/said-view.tsx';
-import type {ShownModel} from '../../components/shown-model.ts';
+import type {ShownModel, ViewProperties} from '../../components/shown-model.ts';
 import {useGlyphs} from '../../theme/context.ts';
 import type {Glyphs} from '../../theme/glyphs.ts';
-import type {OfferModel, OffersModel, RepairsModel} from './select.ts';
-
-type Properties = {readonly model: ShownModel<RepairsModel>; readonly columns: number; readonly height: number};
+import type {OfferModel, OffersModel, RepairsModel} from './model.ts';
 
 /** A repair in one line; the one under the cursor with all that is known of it. */
 const offerLines = ({title, risk, tone, detail, command, current}: ShownModel<OfferModel>, columns: number, glyphs: Glyphs): LineSpec[] => [
@@ -38,7 +29,7 @@ const repairsBody = ({title, offers}: ShownModel<OffersModel>, columns: number, 
 };
 
 /** What can be repaired, each with what was seen and what the repair does. */
-export const RepairsView = ({model: {body}, columns, height}: Properties): ReactElement => {
+export const RepairsView = ({model: {body}, columns, height}: ViewProperties<RepairsModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	return body.kind === 'said'
 		? <SaidView model={body} columns={columns} height={height}/>

@@ -2,24 +2,15 @@ import type {ReactElement} from 'react';
 import {type Shown, words} from '../../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../../core/text/width.ts';
 import {wrap} from '../../../../core/text/wrap.ts';
-import {Lines} from '../../../components/lines.tsx';
 import {cursorPieces} from '../../../components/cursor.ts';
+import {Lines} from '../../../components/lines.tsx';
 import {paragraph} from '../../../components/paragraph.ts';
-import {
-	blankLine,
-	gap,
-	heading,
-	type LineSpec,
-	piece,
-	piecesWidth,
-	readableColumns,
-	spread,
-} from '../../../components/piece.ts';
+import {blankLine, gap, heading, type LineSpec, piece, piecesWidth, readableColumns, spread} from '../../../components/piece.ts';
 import {pinnedLines} from '../../../components/pinned.ts';
 import type {ShownModel} from '../../../components/shown-model.ts';
 import {useGlyphs} from '../../../theme/context.ts';
 import type {Glyphs} from '../../../theme/glyphs.ts';
-import type {DecisionModel, EvidenceModel, OptionModel} from './select.ts';
+import type {DecisionModel, EvidenceModel, OptionModel} from './model.ts';
 
 type Model = ShownModel<DecisionModel>;
 type Properties = {readonly model: Model; readonly columns: number; readonly height: number};

@@ -5,20 +5,12 @@ import {fit, widthOf} from '../../../../core/text/width.ts';
 import {Lines} from '../../../components/lines.tsx';
 import {drawingLines} from '../../../components/machine.ts';
 import {paragraph} from '../../../components/paragraph.ts';
-import {
-	blankLine,
-	gap,
-	line,
-	type LineSpec,
-	type Piece,
-	piece,
-} from '../../../components/piece.ts';
+import {blankLine, gap, line, type LineSpec, type Piece, piece} from '../../../components/piece.ts';
 import {pinnedLines} from '../../../components/pinned.ts';
 import type {ShownModel} from '../../../components/shown-model.ts';
 import {useGlyphs} from '../../../theme/context.ts';
 import type {Glyphs} from '../../../theme/glyphs.ts';
-import type {ActModel} from './acts.ts';
-import type {HistoryModel, RevisionModel} from './select.ts';
+import type {ActModel, HistoryModel, RevisionModel} from './model.ts';
 
 type Model = ShownModel<HistoryModel>;
 type Properties = {readonly model: Model; readonly columns: number; readonly height: number};

@@ -1,0 +1,196 @@
+import type {SideRow} from '../../../core/drift/side-by-side.ts';
+import type {ObjectDrift} from '../../../core/drift/types.ts';
+import {counted} from '../../../core/text/plural.ts';
+import {bind, type Binding, moving} from '../../keys/binding.ts';
+import type {ObjectText, ReleaseName} from '../../state/effect.ts';
+import {follow, type Loading, notLoaded} from '../../state/loading.ts';
+import type {Tone} from '../../state/model.ts';
+import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
+import {halfOf, textRoom} from '../../state/pane-rows.ts';
+import {releaseCrumbs, type Screen} from '../../state/screen.ts';
+import type {Surroundings} from '../../state/surroundings.ts';
+import {said, type SaidModel, type TextModel} from '../../state/text-model.ts';
+import {emptyPane, search, selectPane, showLine, type TextPane, withLines} from '../../state/text-pane.ts';
+import {onTextVerb} from '../../state/text-screen.ts';
+import {toldTones} from '../../state/told-tones.ts';
+
+/** A line as it stands on screen: what is stored and what is live beside each other, or below each other where there is no room. */
+type YamlLine = {
+	readonly text: string;
+	readonly beside: string | null;
+	readonly tone: Tone;
+	/** Whether a difference begins here. */
+	readonly change: boolean;
+	/** The row that it is made of, so that a place is found again in the other layout. */
+	readonly row: number;
+};
+
+const marks = {
+	same: {stored: '  ', live: '  '}, differs: {stored: '- ', live: '+ '}, harmless: {stored: '< ', live: '> '},
+} as const;
+
+const marked = (row: SideRow, side: 'stored' | 'live'): string | null => row[side] === null ? null : marks[row.mark][side] + row[side];
+
+const tones = {
+	same: {stored: 'plain', live: 'plain'}, differs: {stored: toldTones.before, live: toldTones.after}, harmless: {stored: 'quiet', live: 'quiet'},
+} as const;
+
+/** Rows that follow each other and are alike: what they store is told before what is live. */
+const groupsOf = (rows: readonly SideRow[]): ReadonlyArray<{readonly first: number; readonly rows: readonly SideRow[]}> => {
+	const groups: Array<{readonly first: number; readonly rows: SideRow[]}> = [];
+	for (const [index, row] of rows.entries()) {
+		if (index > 0 && rows[index - 1]!.mark === row.mark) {
+			groups.at(-1)!.rows.push(row);
+		} else {
+			groups.push({first: index, rows: [row]});
+		}
+	}
+
+	return groups;
+};
+
+const below = (rows: readonly SideRow[], first: number): readonly YamlLine[] => {
+	const side = (name: 'stored' | 'live'): readonly YamlLine[] => rows.flatMap((row, index) => {
+		const text = marked(row, name);
+		return text === null
+			? []
+			: [{
+				text, beside: null, tone: tones[row.mark][name], change: false, row: first + index,
+			}];
+	});
+	const lines = rows[0]!.mark === 'same' ? side('stored') : [...side('stored'), ...side('live')];
+	return rows[0]!.mark === 'differs' ? lines.map((line, index) => ({...line, change: index === 0})) : lines;
+};
+
+const beside = (rows: readonly SideRow[], first: number): readonly YamlLine[] => rows.map((row, index) => ({
+	text: marked(row, 'stored') ?? '', beside: marked(row, 'live') ?? '', tone: tones[row.mark].live, change: row.mark === 'differs' && index === 0, row: first + index,
+}));
+
+/** An object's rows as lines; wide, both sides stand beside each other. */
+const yamlLines = (rows: readonly SideRow[], wide: boolean): readonly YamlLine[] => groupsOf(rows).flatMap(group => wide ? beside(group.rows, group.first) : below(group.rows, group.first));
+
+/** One object of a comparison, whole: stored beside live. */
+type ObjectState = {
+	readonly kind: 'object';
+	readonly release: ReleaseName;
+	/** The revision whose manifest stores it. */
+	readonly revision: number | null;
+	readonly object: ObjectDrift;
+	readonly text: Loading<ObjectText>;
+	readonly lines: readonly YamlLine[];
+	readonly pane: TextPane;
+};
+
+/** Columns from which both sides stand beside each other. */
+const wideFrom = 120;
+
+/** Whether both sides stand beside each other. */
+const isWide = ({size}: Surroundings): boolean => size.columns >= wideFrom;
+
+/** Keys of a whole object. */
+const objectBindings: readonly Binding[] = [
+	...moving,
+	bind('next', {hint: 'next', label: 'next difference'}),
+	bind('previous', {hint: 'previous', label: 'previous difference'}),
+	bind('filter', {hint: 'search', label: 'search both sides'}),
+	bind('next-match'),
+	bind('previous-match'),
+	bind('wrap', {hint: true}),
+	bind('left'),
+	bind('right'),
+	bind('back', {hint: true}),
+];
+
+type Next = Outcome<ObjectState>;
+
+/** Lays the rows out for the terminal as it is now; the cursor stays on its row. */
+const laidOut = (state: ObjectState, surroundings: Surroundings): ObjectState => {
+	const wide = isWide(surroundings);
+	const lines = yamlLines(state.text.value?.rows ?? [], wide);
+	const row = state.lines[state.pane.cursor ?? 0]?.row ?? 0;
+	const pane: TextPane = withLines(state.pane, lines.map(({text}) => text), {keep: true, beside: wide ? lines.map(({beside}) => beside ?? '') : null});
+	return {...state, lines, pane: showLine(pane, Math.max(lines.findIndex(line => line.row >= row), 0), textRoom(surroundings))};
+};
+
+/** What happens to a whole object. */
+const updateObject = (state: ObjectState, event: ScreenEvent, surroundings: Surroundings): Next => {
+	switch (event.kind) {
+		case 'opened': {
+			return next(state, [{
+				use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object},
+			}]);
+		}
+
+		case 'effect': {
+			if (event.event.use !== 'read-object') {
+				return next(state);
+			}
+
+			const read = {...state, text: follow(state.text, event.event.report, surroundings.now)};
+			return next(read.text.value === state.text.value ? read : laidOut(read, surroundings));
+		}
+
+		case 'filtered': {
+			return next({...state, pane: search(state.pane, event.text, textRoom(surroundings))});
+		}
+
+		case 'resized': {
+			return next(laidOut(state, surroundings));
+		}
+
+		case 'verb': {
+			return onTextVerb(state, state.lines, event.verb, surroundings);
+		}
+
+		default: {
+			return next(state);
+		}
+	}
+};
+
+type ObjectModel = {readonly kind: 'object'; readonly body: TextModel | SaidModel};
+
+const titleOf = ({object: {state, changes, address}}: ObjectState): string => {
+	const fields = changes.filter(({path}) => path.length > 0).length;
+	return `${address}: ${fields === 0 ? (state === 'equal' ? 'live equals stored' : state) : `${counted(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`;
+};
+
+const asideOf = ({revision}: ObjectState, surroundings: Surroundings): string => {
+	const stored = revision === null ? 'stored' : `stored in ${revision}`;
+	return isWide(surroundings)
+		// As wide as the side that it stands above.
+		? `${` ${stored}: - differs, < harmless`.padEnd(halfOf(textRoom(surroundings).columns) + 4)}live, without managedFields: + differs, > harmless`
+		: `- ${stored} + live: differs · < ${stored} > live: harmless`;
+};
+
+/** A whole object as it is drawn. */
+const selectObject = (state: ObjectState, surroundings: Surroundings): ObjectModel => {
+	const {text: {value, problem}, lines, pane} = state;
+	if (value === null) {
+		return {kind: 'object', body: problem === null ? said('Printing the object …') : said(problem.message, 'bad', problem.hint)};
+	}
+
+	const model = selectPane(pane, textRoom(surroundings));
+	return {
+		kind: 'object',
+		body: {
+			kind: 'text',
+			title: titleOf(state),
+			where: model.where,
+			aside: asideOf(state, surroundings),
+			pane: model,
+			tones: lines.slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
+		},
+	};
+};
+
+export const objectScreen: Screen<ObjectState, ObjectModel, Pick<ObjectState, 'release' | 'revision' | 'object'>> = {
+	open: ({release, revision, object}) => ({
+		kind: 'object', release, revision, object, text: notLoaded, lines: [], pane: {...emptyPane, wrap: true, cursor: 0},
+	}),
+	update: updateObject,
+	select: selectObject,
+	bindings: () => objectBindings,
+	helpTitle: () => 'a whole object',
+	header: ({release, object}) => ({crumbs: [...releaseCrumbs(release), object.address]}),
+};

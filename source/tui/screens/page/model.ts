@@ -1,0 +1,101 @@
+import {rows} from '../../../core/runbook/rows.ts';
+import {noteLines, type TeamNote} from '../../../core/runbook/team-note.ts';
+import {bind, type Binding, moving} from '../../keys/binding.ts';
+import {type Tone, type Toned, toned} from '../../state/model.ts';
+import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
+import type {Screen} from '../../state/screen.ts';
+import type {Surroundings} from '../../state/surroundings.ts';
+import {emptyPane, type PaneModel, type PaneRoom, readOn, search, selectPane, type TextPane, withText} from '../../state/text-pane.ts';
+
+const section = (title: string, ...texts: readonly string[]): readonly Toned[] => [toned(''), toned(title, 'strong'), ...texts.map(text => toned(text))];
+
+/** The title of a row's page. */
+const pageTitle = (id: string): string => rows.find(row => row.id === id)?.title ?? id;
+
+/** A page of the runbook, line by line. */
+const pageText = (id: string, note: TeamNote | null): readonly Toned[] => {
+	const row = rows.find(candidate => candidate.id === id);
+	if (row === undefined) {
+		return [toned(`The runbook has no row ${id}.`, 'attention')];
+	}
+
+	const {meaning, impact, evidence, safe, dangerous, sources} = row.words;
+	return [
+		toned(row.id, 'quiet'),
+		...note === null ? [] : section('From your team', ...noteLines(note)),
+		...section('What it means', meaning),
+		...section('What it does', impact),
+		...section('What to look for', evidence),
+		...section('What is safe', safe),
+		...section('What is dangerous', dangerous),
+		...section('Where this is from', ...sources),
+	];
+};
+
+/** A page of the runbook. */
+type PageState = {readonly kind: 'page'; readonly row: string; readonly note: TeamNote | null; readonly pane: TextPane};
+
+/** Opens the page of a row, with what the team has to say on it. */
+const initialPage = (row: string, note: TeamNote | null): PageState => ({kind: 'page', row, note, pane: withText({...emptyPane, wrap: true}, pageText(row, note).map(({text}) => text).join('\n'))});
+
+/** Columns beyond which prose is hard to read. */
+const readable = 120;
+
+/** Room of a page: its title and an empty line stand above it, two columns and an edge beside it. */
+const pageRoom = ({height, size}: Surroundings): PaneRoom => ({height: Math.max(height - 2, 1), columns: Math.min(size.columns, readable) - 3});
+
+/** Keys of a page of the runbook. */
+const pageBindings: readonly Binding[] = [
+	...moving,
+	bind('filter', {hint: 'search', label: 'search the page'}),
+	bind('next-match'),
+	bind('previous-match'),
+	bind('wrap'),
+	bind('back', {hint: true}),
+];
+
+/** What happens to a page of the runbook. */
+const updatePage = (state: PageState, event: ScreenEvent, surroundings: Surroundings): Outcome<PageState> => {
+	const room = pageRoom(surroundings);
+	if (event.kind === 'filtered') {
+		return next({...state, pane: search(state.pane, event.text, room)});
+	}
+
+	if (event.kind !== 'verb') {
+		return next(state);
+	}
+
+	switch (event.verb) {
+		case 'filter': {
+			return ask(state, {kind: 'filter', text: state.pane.query, prompt: '/'});
+		}
+
+		case 'back': {
+			return ask(state, {kind: 'back'});
+		}
+
+		default: {
+			const pane = readOn(state.pane, event.verb, room);
+			return next(pane === null ? state : {...state, pane});
+		}
+	}
+};
+
+export type PageModel = {readonly kind: 'page'; readonly title: string; readonly where: string; readonly pane: PaneModel; readonly tones: readonly Tone[]};
+
+/** A page of the runbook as it is drawn. */
+const selectPage = ({row, note, pane}: PageState, surroundings: Surroundings): PageModel => {
+	const model = selectPane(pane, pageRoom(surroundings));
+	return {
+		kind: 'page', title: pageTitle(row), where: model.where, pane: model, tones: pageText(row, note).slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
+	};
+};
+
+export const pageScreen: Screen<PageState, PageModel, Pick<PageState, 'row'>> = {
+	open: ({row}, {notes}) => initialPage(row, notes.get(row) ?? null),
+	update: updatePage,
+	select: selectPage,
+	bindings: () => pageBindings,
+	helpTitle: () => 'a runbook page',
+	header: () => ({crumbs: ['runbook']}),
+};

@@ -1,0 +1,251 @@
+import type {LockClock} from '../../../core/ledger/lock-clock.ts';
+import type {ReleaseRow, Revision} from '../../../core/ledger/types.ts';
+import {thousands} from '../../../core/text/numbers.ts';
+import {noun} from '../../../core/text/plural.ts';
+import {span} from '../../../core/text/times.ts';
+import {bind, type Binding, moving} from '../../keys/binding.ts';
+import {type Glyph, glyphTone, type Tone, toned, type Toned} from '../../state/model.ts';
+import type {Screen} from '../../state/screen.ts';
+import {settle} from '../../state/scroll.ts';
+import {ageOf, lockClock, type ServerClock} from '../../state/server-clock.ts';
+import type {Surroundings} from '../../state/surroundings.ts';
+import {judgeRow, kindOf, type RowKind} from './judge-row.ts';
+import {initialReleases, listRows, noticesOf, previewFits, releaseKey, type ReleasesState} from './state.ts';
+import {clockOf, updateReleases} from './update.ts';
+
+/** Keys of the list of releases. */
+const releasesBindings = (state: ReleasesState): readonly Binding[] => {
+	const none = state.rows.length === 0 ? 'there is no release under the cursor' : null;
+	const many = state.marked.size > 0;
+	const nothing = many ? null : 'nothing is filtered or marked, and this is the first screen';
+	return [
+		...moving,
+		bind('open', {hint: many ? false : 'open', unavailable: none}),
+		bind('filter', {hint: 'filter', label: 'filter the releases'}),
+		bind('sort', {hint: many ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
+		bind('mark', {hint: 'mark', label: 'mark the release, to act on several as one group', unavailable: none}),
+		bind('rollback', {hint: many ? `roll back ${state.marked.size}` : 'roll back', label: many ? 'roll back what is marked: rehearse it as one group' : 'roll the release back: rehearse it and show the plan', unavailable: many ? null : none}),
+		...many ? [bind('uninstall', {hint: `uninstall ${state.marked.size}`, label: 'uninstall what is marked: rehearse it as one group'})] : [],
+		bind('undo', {label: 'what was saved in this cluster, and to put it back'}),
+		bind('reload', {hint: state.releases.problem === null ? false : 'try again'}),
+		bind('back', {hint: state.filter === '' ? (many ? 'no marks' : false) : 'no filter', label: state.filter === '' && many ? 'take all marks away' : 'drop the filter', unavailable: state.filter === '' ? nothing : null}),
+	];
+};
+
+/** The decision about the release under the cursor, in short. */
+type PreviewModel = {
+	readonly glyph: Glyph | null;
+	readonly tone: Tone;
+	readonly title: string;
+	readonly confidence: string | null;
+	readonly meaning: string | null;
+	/** Chart, app version and last writer of the newest record. */
+	readonly about: string | null;
+	readonly recommended: string | null;
+	readonly avoid: string | null;
+};
+
+const said = (title: string, tone: Tone): PreviewModel => ({
+	glyph: null, tone, title, confidence: null, meaning: null, about: null, recommended: null, avoid: null,
+});
+
+const glyphs = {critical: 'broken', warning: 'attention', info: 'fine'} as const;
+
+const aboutOf = (newest: Revision | undefined): string | null => {
+	if (newest === undefined) {
+		return null;
+	}
+
+	const {chart, chartVersion, appVersion, writer} = newest;
+	const parts = [
+		...chart === null ? [] : [`chart ${chart}${chartVersion === null ? '' : `-${chartVersion}`}`],
+		...appVersion === null ? [] : [`app ${appVersion}`],
+		...writer === null ? [] : [`written by ${writer}`],
+	];
+	return parts.length === 0 ? null : parts.join(', ');
+};
+
+/** What is drawn at the right of the list. */
+const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
+	const opened = preview?.opened ?? null;
+	const triage = opened?.value?.triage ?? null;
+	if (triage === null) {
+		const problem = opened?.problem ?? null;
+		return problem === null ? said('Reading …', 'quiet') : said(problem.message, 'attention');
+	}
+
+	const about = aboutOf(opened?.value?.history.revisions[0]);
+	const [finding] = triage.findings;
+	if (finding === undefined) {
+		return {...said('Nothing to do.', 'fine'), glyph: 'fine', about};
+	}
+
+	const glyph = glyphs[finding.severity];
+	return {
+		glyph,
+		tone: glyphTone[glyph],
+		title: finding.title,
+		confidence: finding.confidence === 'cannot-tell' ? 'cannot tell' : finding.confidence,
+		meaning: finding.meaning,
+		about,
+		recommended: triage.recommended?.title ?? null,
+		avoid: finding.avoid[0] ?? null,
+	};
+};
+
+type RowModel = {
+	readonly glyph: Glyph;
+	readonly tone: Tone;
+	readonly status: string;
+	readonly namespace: string | null;
+	readonly name: string;
+	readonly revision: string;
+	readonly age: string;
+	readonly chart: string;
+	readonly app: string;
+	readonly writer: string;
+	readonly what: string;
+	/** Labels alone say this; the body was not read yet. */
+	readonly unchecked: boolean;
+	readonly current: boolean;
+	/** Whether it is one of those that are acted on as one. */
+	readonly marked: boolean;
+};
+
+export type ReleasesModel = {
+	readonly kind: 'releases';
+	readonly summary: readonly Toned[];
+	/** The filter and the order, where they are not the usual ones. */
+	readonly aside: string | null;
+	readonly notices: readonly string[];
+	readonly rows: readonly RowModel[];
+	/** Characters of the longest qualified name, for the width of its column. */
+	readonly widest: number;
+	/** Said in place of rows when there are none. */
+	readonly empty: {readonly title: string; readonly hint: string | null; readonly tone: Tone} | null;
+	readonly preview: PreviewModel | null;
+};
+
+const rowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter}: Surroundings, {current, marked}: Pick<RowModel, 'current' | 'marked'>): RowModel => {
+	const verdict = judgeRow(row, lockClock(clock, now, staleAfter));
+	const unchecked = row.newest.decoded === null;
+	const age = ageOf(row.updated ?? row.created, clock, now);
+	return {
+		glyph: verdict.glyph,
+		tone: glyphTone[verdict.glyph],
+		status: verdict.status,
+		namespace: row.namespace,
+		name: row.name,
+		revision: row.revision === null ? '·' : String(row.revision),
+		age: clock.floor && age !== null ? `${span(age)}+` : span(age),
+		chart: row.chart === null ? '·' : `${row.chart}${row.chartVersion === null ? '' : `-${row.chartVersion}`}`,
+		app: row.appVersion ?? '·',
+		writer: row.writer ?? '·',
+		what: [verdict.what, ...unchecked ? ['by label'] : []].filter(part => part !== '').join(' · '),
+		unchecked,
+		current,
+		marked,
+	};
+};
+
+const count = (number: number, text: string, tone: Tone): readonly Toned[] => number === 0 ? [] : [toned(`${thousands(number)} ${text}`, tone)];
+
+type Counts = {readonly ten: number; readonly kinds: Readonly<Partial<Record<RowKind, number>>>; readonly widest: number};
+
+/** What was counted of an order of rows, for ten seconds at most, since a lock gets old: a key press must not count thousands. */
+const counted = new WeakMap<ReleasesState['order'], Counts>();
+
+const countsOf = ({rows, order}: ReleasesState, clock: LockClock): Counts => {
+	const ten = Math.floor((clock.now ?? 0) / 10_000);
+	const before = counted.get(order);
+	if (before?.ten === ten) {
+		return before;
+	}
+
+	const kinds: Partial<Record<RowKind, number>> = {};
+	let widest = 0;
+	for (const row of rows) {
+		const kind = kindOf(row, clock);
+		kinds[kind] = (kinds[kind] ?? 0) + 1;
+		widest = Math.max(widest, (row.namespace ?? '').length + row.name.length + 1);
+	}
+
+	const counts = {
+		ten, kinds, widest,
+	};
+	counted.set(order, counts);
+	return counts;
+};
+
+const summaryOf = ({rows}: ReleasesState, {kinds}: Counts, {size}: Surroundings): readonly Toned[] => {
+	const need = kinds.needs ?? 0;
+	const bodies = size.columns < 100 ? '' : ' by their records';
+	return rows.length === 0
+		? []
+		: [
+			...need === 0 ? [toned('nothing needs you', 'fine')] : count(need, `${noun(need, 'needs', 'need')} you`, 'bad'),
+			...count(kinds.running ?? 0, 'may be running', 'progress'),
+			...count(kinds.fine ?? 0, `deployed${rows.some(row => row.newest.decoded === null) ? ' by label' : bodies}`, 'plain'),
+			...count(kinds.helm2 ?? 0, 'of Helm 2', 'odd'),
+			...count(kinds.gone ?? 0, 'uninstalled', 'quiet'),
+		];
+};
+
+const emptyOf = (state: ReleasesState, {place, world}: Surroundings): ReleasesModel['empty'] => {
+	const {value, problem, busy} = state.releases;
+	if (state.rows.length > 0) {
+		return null;
+	}
+
+	if (problem !== null && value === null) {
+		return {title: problem.message, hint: problem.hint, tone: 'bad'};
+	}
+
+	if (value === null || busy) {
+		return {title: 'Reading the releases …', hint: null, tone: 'quiet'};
+	}
+
+	if (state.filter !== '') {
+		return {title: `No release matches ${state.filter}.`, hint: 'Escape drops the filter.', tone: 'plain'};
+	}
+
+	const where = world === 'folder' ? 'here' : (place.allNamespaces ? 'in any namespace that you may read' : `in namespace ${place.namespace}`);
+	return {title: `No release of Helm is ${where}.`, hint: value.listing.others === 0 ? null : `${thousands(value.listing.others)} other ${noun(value.listing.others, 'object')} ${noun(value.listing.others, 'was', 'were')} found.`, tone: 'plain'};
+};
+
+/** The list as it is drawn: the rows on screen alone. */
+const selectReleases = (state: ReleasesState, surroundings: Surroundings): ReleasesModel => {
+	const {
+		height, size, now, staleAfter,
+	} = surroundings;
+	const clock = clockOf(state, now);
+	const rows = listRows(state, height);
+	const {cursor, top} = settle(state.position, state.rows.length, rows);
+	const counts = countsOf(state, lockClock(clock, now, staleAfter));
+	const total = state.sorted.length;
+	const aside = [
+		...state.marked.size === 0 ? [] : [`${thousands(state.marked.size)} marked`],
+		...state.filter === '' ? [] : [`/ ${state.filter}: ${thousands(state.rows.length)} of ${thousands(total)}`],
+		...state.sort === 'worst first' ? [] : [state.sort],
+		...state.rows.length > rows ? [`${thousands(cursor + 1)} of ${thousands(state.rows.length)}`] : [],
+	].join(' '.repeat(3));
+	return {
+		kind: 'releases',
+		summary: summaryOf(state, counts, surroundings),
+		aside: aside === '' ? null : aside,
+		notices: noticesOf(state),
+		rows: state.rows.slice(top, top + rows).map((row, index) => rowModel(row, clock, surroundings, {current: top + index === cursor, marked: state.marked.has(releaseKey(row))})),
+		widest: counts.widest,
+		empty: emptyOf(state, surroundings),
+		preview: previewFits(size) && state.rows.length > 0 ? selectPreview(state.preview) : null,
+	};
+};
+
+export const releasesScreen: Screen<ReleasesState, ReleasesModel, unknown> = {
+	open: () => initialReleases,
+	update: updateReleases,
+	select: selectReleases,
+	bindings: releasesBindings,
+	helpTitle: () => 'the list of releases',
+	header: ({releases}, {world, place}) => ({crumbs: world === 'folder' ? [] : [place.allNamespaces ? 'all namespaces' : place.namespace], loading: releases}),
+};
