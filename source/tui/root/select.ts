@@ -67,7 +67,7 @@ const helmOf = ({helm: {found, problem}, ground}: RootState): Toned => {
 
 	if (found !== null) {
 		const tone: Tone = found.supported ? 'quiet' : 'attention';
-		return toned(`helm ${found.version.replace(/^v/v, '')}${found.supported ? '' : ', commands only'}`, tone);
+		return toned(`helm ${found.version.replace(/^v/v, '')}${found.supported ? '' : ', unsupported'}`, tone);
 	}
 
 	return problem === null ? toned('helm …', 'quiet') : toned('no Helm', 'attention');
