@@ -1,16 +1,27 @@
 import {defineConfig} from 'vitest/config';
 
-/** The tests that need a real API server and the real Helm: `npm run test:cluster`. */
-export default defineConfig({
+/** Left out of `npm run test:cluster`: checks of Helm's own behavior, incident matrices and fault injection. */
+const exhaustiveTests = [
+	'facts/**',
+	'{agree,around-incidents,drift-outcomes,hook-objects,locks,policy,rehearsal}.test.ts',
+	'{*-deaths,*-races,disk,harness}.test.ts',
+	// CI runs this one as `npm run test:install`.
+	'installation.test.ts',
+];
+
+/** Tests that need a real API server and Helm. `--mode quick` keeps every action on both Helm majors, with fewer cases. */
+export default defineConfig(({mode}) => ({
 	test: {
 		include: ['test/cluster/**/*.test.ts'],
+		exclude: mode === 'quick' ? exhaustiveTests.map(pattern => `test/cluster/${pattern}`) : [],
+		provide: {isQuickRun: mode === 'quick'},
 		globalSetup: ['test/cluster/harness/global-setup.ts'],
 		env: {FORCE_COLOR: '0', NODE_ENV: 'test'},
 		pool: 'forks',
-		maxWorkers: 2,
-		// Most of an incident is waiting for controllers and for Helm; on a machine that is busy with other things, long.
-		maxConcurrency: 4,
+		// More workers than cores, because these tests often wait for controllers and Helm.
+		maxWorkers: 3,
+		maxConcurrency: 3,
 		testTimeout: 300_000,
 		hookTimeout: 120_000,
 	},
-});
+}));

@@ -45,7 +45,7 @@ export type ProcessOptions = {
 /** Runs the built program in a process of its own, with nothing of our environment but the path. */
 export const runBundle = async (cli: string, argv: readonly string[], {input = '', environment = {}, node = process.execPath, onStart}: ProcessOptions = {}): Promise<Ended> => {
 	const {promise, resolve, reject} = Promise.withResolvers<Ended>();
-	const child = spawn(node, [cli, ...argv], {env: {PATH: process.env['PATH'] ?? '', HOME: path.dirname(cli), ...environment}});
+	const child = spawn(node, [cli, ...argv], {env: {PATH: process.env['PATH'] ?? '', HOME: path.dirname(cli), NODE_COMPILE_CACHE: path.join(path.dirname(cli), 'compile-cache'), ...environment}});
 	const written = {stdout: '', stderr: ''};
 
 	for (const name of ['stdout', 'stderr'] as const) {

@@ -5,7 +5,7 @@ import {describe, expect, inject, it} from 'vitest';
 import {built} from './harness/built.ts';
 import {endOfLog} from './harness/audit-log.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial} from './harness/start-trial.ts';
+import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {requestsSince} from './harness/audited-writes.ts';
 import {programOn, type Program} from './harness/program.ts';
@@ -147,7 +147,7 @@ const wanted = [deployment('nginx:2', 2), settings({color: 'blue'})];
 describe.concurrent.each(majors)('objects that nobody owns, and a release of Helm %i', major => {
 	const other: Major = major === 3 ? 4 : 3;
 
-	it.for(makers)('made by $by are adopted, put back, adopted again, and both Helms upgrade them', async ({make}) => {
+	it.for(sampleBy(makers, ({by}) => by.startsWith('kubectl')))('made by $by are adopted, put back, adopted again, and both Helms upgrade them', async ({make}) => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, []);

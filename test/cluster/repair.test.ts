@@ -4,7 +4,7 @@ import {toGoJson} from '../../source/core/record/go-json.ts';
 import {built} from './harness/built.ts';
 import {endOfLog} from './harness/audit-log.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial} from './harness/start-trial.ts';
+import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {defineWidgets, groupOf, removeBeta, widgets} from './incidents/around.ts';
@@ -155,7 +155,7 @@ const putBack = async ({program, before}: Acted, trial: Trial): Promise<void> =>
 const dead = '--client-dead=this test ended it';
 
 describe.concurrent.each(majors)('records of Helm %i', major => {
-	it.for(cases)('$incident is repaired by $fix, put back, repaired again, and both Helms go on', async told => {
+	it.for(sampleBy(cases, ({fix}) => fix[0]))('$incident is repaired by $fix, put back, repaired again, and both Helms go on', async told => {
 		await inTrial(async trial => {
 			await make(told.incident, trial, major);
 			const program = programOn(bundle, trial, major, release);

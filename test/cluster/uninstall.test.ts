@@ -4,7 +4,7 @@ import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial} from './harness/start-trial.ts';
+import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
 import {endOfLog} from './harness/audit-log.ts';
 import {
 	chart,
@@ -41,7 +41,7 @@ const holds = ({said, seen, records, words}: Proof): void => {
 };
 
 describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
-	it.concurrent.for(situations.flatMap(situation => situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major}))))('is what Helm deletes: $name', async ({situation, major}) => {
+	it.concurrent.for(sampleBy(situations.flatMap(situation => situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major}))), ({major}) => major))('is what Helm deletes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
 			await situation.make(trial, major);
 			const proof = await prove(trial, major, {release, flags: situation.flags});
@@ -65,7 +65,7 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 		})();
 	});
 
-	it.concurrent.for(incidents.flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major}))))('is what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
+	it.concurrent.for(sampleBy(incidents.flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major}))), ({major}) => major))('is what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {
 			await incident.make(trial, major);
 			// A hook that failed fails again, as the plan says

@@ -2,7 +2,7 @@
 import {describe, expect, inject, it} from 'vitest';
 import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial} from './harness/start-trial.ts';
+import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {restrict} from './incidents/around.ts';
@@ -123,7 +123,7 @@ const helmsGoOn = async (trial: Trial, major: Major, {changes}: Case, before: Re
 };
 
 describe.concurrent.each(majors)('a lock of Helm %i', major => {
-	it.for(cases)('$incident is ended by --to $way, put back, ended again, and both Helms go on', async told => {
+	it.for(sampleBy(cases, ({way}) => way))('$incident is ended by --to $way, put back, ended again, and both Helms go on', async told => {
 		await inTrial(async trial => {
 			await make(told.incident, trial, major);
 			if (told.way === 'deployed') {

@@ -1,6 +1,7 @@
 /** Brings one cluster for all test files of a run, and ends it after them. `HELM_TRIAGE_TEST_KUBECONFIG` names another cluster to use instead. */
 import process from 'node:process';
 import type {TestProject} from 'vitest/node';
+import {buildBundle} from '../../cli/bundle.ts';
 import {startCluster} from './start.ts';
 import {clientTools, ensureTools, type Programs} from './tools.ts';
 
@@ -15,22 +16,29 @@ declare module 'vitest' {
 	// eslint-disable-next-line @typescript-eslint/consistent-type-definitions -- vitest is extended by merging into its interface
 	export interface ProvidedContext {
 		cluster: ProvidedCluster;
+		cli: string;
+		isQuickRun: boolean;
 	}
 }
 
-const setup = async (project: TestProject): Promise<(() => Promise<void>) | undefined> => {
+const setup = async (project: TestProject): Promise<() => Promise<void> | void> => {
 	const own = process.env['HELM_TRIAGE_TEST_KUBECONFIG'] ?? '';
 	const programs = await ensureTools(line => {
 		process.stderr.write(`${line}\n`);
 	}, own === '' ? undefined : clientTools);
+	const bundle = buildBundle();
+	project.provide('cli', bundle.cli);
 	if (own !== '') {
 		project.provide('cluster', {programs, kubeconfigs: {admin: own, reader: null, nobody: null}, auditLog: null});
-		return undefined;
+		return bundle.remove;
 	}
 
 	const cluster = await startCluster(programs);
 	project.provide('cluster', {programs, kubeconfigs: cluster.kubeconfigs, auditLog: cluster.auditLog});
-	return cluster.stop;
+	return async () => {
+		await cluster.stop();
+		bundle.remove();
+	};
 };
 
 export default setup;

@@ -19,3 +19,7 @@ export const inTrial = (test: (trial: Trial) => Promise<void>) => async (): Prom
 		await trial.end();
 	}
 };
+
+/** All cases in a full run; in a quick run, only the first case for each key. */
+export const sampleBy = <T>(cases: readonly T[], getKey: (testCase: T) => unknown): readonly T[] =>
+	inject('isQuickRun') ? Map.groupBy(cases, getKey).values().map(group => group[0]!).toArray() : cases;
