@@ -1,0 +1,107 @@
+/** The main use case, with an installed package, a real terminal and a login that asks for a password. */
+import {mkdtempSync} from 'node:fs';
+import {readFile, rm, symlink, writeFile} from 'node:fs/promises';
+import {tmpdir} from 'node:os';
+import path from 'node:path';
+import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
+import {helmHistory} from './harness/helm-history.ts';
+import {copyProject, installTarball, runAsUser} from './harness/package.ts';
+import {inTrial, isOwnCluster} from './harness/start-trial.ts';
+import {chart, majors, type Trial} from './harness/trial.ts';
+import {killedUpgrade} from './incidents/locks.ts';
+
+/** An exec credential plugin without a cache: every call asks for the password. */
+const loginScript = `
+printf 'Password: ' >&2
+read -r password
+[ "$password" = sesame ] || { echo 'Wrong password' >&2; exit 1; }
+printf '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","status":{"token":"%s"}}' "$TOKEN"
+`;
+
+const writeKubeconfig = async (trial: Trial): Promise<string> => {
+	const config = JSON.parse(await readFile(trial.kubeconfig, 'utf8')) as {users: [{name: string; user: {token: string}}]};
+	const [{name, user}] = config.users;
+	const exec = {
+		apiVersion: 'client.authentication.k8s.io/v1',
+		interactiveMode: 'Always',
+		command: 'sh',
+		args: ['-c', loginScript],
+		env: [{name: 'TOKEN', value: user.token}],
+	};
+	const file = path.join(trial.home, 'kubeconfig');
+	await writeFile(file, JSON.stringify({...config, users: [{name, user: {exec}}]}), {mode: 0o600});
+	return file;
+};
+
+/** Starts a command in a tmux server of its own, which ends with the trial. */
+const openTerminal = async (trial: Trial, command: readonly string[]) => {
+	const env = {HOME: trial.home, XDG_STATE_HOME: trial.home, XDG_CONFIG_HOME: trial.home};
+	const tmux = async (...arguments_: string[]): Promise<string> => {
+		const {stdout} = await runAsUser('tmux', ['-u', '-S', path.join(trial.home, 'tmux'), ...arguments_], {cwd: trial.home, env});
+		return stdout;
+	};
+
+	await tmux('new-session', '-d', '-x', '140', '-y', '50', 'sh', '-c', '"$@"; echo "exit code $?"; read -r _', 'sh', ...command);
+	trial.atEnd(async () => tmux('kill-server'));
+	return {
+		press: async (...keys: string[]) => tmux('send-keys', ...keys),
+		async waitFor(text: string | RegExp) {
+			await vi.waitFor(async () => {
+				expect(await tmux('capture-pane', '-p')).toMatch(text);
+			}, {timeout: 60_000, interval: 200});
+		},
+	};
+};
+
+describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
+	let folder: string;
+	let command: string;
+
+	beforeAll(async () => {
+		folder = mkdtempSync(path.join(tmpdir(), 'helm-triage-end-to-end-'));
+		const project = path.join(folder, 'project');
+		await copyProject(project);
+		await symlink(path.resolve('node_modules'), path.join(project, 'node_modules'));
+		command = await installTarball(project, path.join(folder, 'prefix'));
+		await rm(project, {recursive: true});
+	});
+
+	afterAll(async () => {
+		await rm(folder, {recursive: true});
+	});
+
+	it.concurrent.each(majors)('logs in, finds a killed upgrade and rolls it back with Helm %i', async major => inTrial(async trial => {
+		await killedUpgrade(trial, major, 'web');
+		const {press, waitFor} = await openTerminal(trial, [
+			command,
+			`--kubeconfig=${await writeKubeconfig(trial)}`,
+			`--namespace=${trial.namespace}`,
+			`--helm=${trial.program(major)}`,
+			'--client-dead=killed by the test',
+		]);
+
+		await waitFor('Password:');
+		await press('sesame', 'Enter');
+		await waitFor(/web.*pending-upgrade/v);
+		await press('Enter');
+		await waitFor('Roll back to');
+		await press('Enter');
+		await waitFor('GO');
+		await press('r');
+		await waitFor('Type the name of the release');
+		await press('web', 'Enter');
+		await waitFor('Helm has ended');
+		await press('S');
+		await waitFor('Rolled web back');
+		await press('q');
+		await waitFor('exit code 0');
+
+		await trial.helm(major, ['upgrade', 'web', chart('web'), '--set=mode=yellow', '--wait', '--timeout=60s']);
+		expect(await helmHistory(trial, major, 'web')).toMatchObject([
+			{status: 'superseded'},
+			{status: 'pending-upgrade'},
+			{status: 'superseded', description: 'Rollback to 1'},
+			{status: 'deployed'},
+		]);
+	})());
+});

@@ -1,0 +1,26 @@
+/** Packs and installs the project as a user would, always below a temporary folder. */
+import {cp, readdir} from 'node:fs/promises';
+import path from 'node:path';
+import process from 'node:process';
+import {execa} from 'execa';
+
+/** Runs a program without the checkout's Node and tools, which `npm run` puts on PATH. */
+export const runAsUser = execa({
+	env: {
+		PATH: process.env['PATH']?.split(path.delimiter).filter(folder => !folder.includes('node_modules')).join(path.delimiter),
+		npm_config_prefer_offline: 'true',
+	},
+});
+
+/** Copies the working tree as a fresh clone would have it, uncommitted changes included. */
+export const copyProject = async (target: string): Promise<void> => {
+	const names = new Set(await readdir('.')).difference(new Set(['.git', 'node_modules', 'distribution']));
+	await Promise.all(names.values().map(async name => cp(name, path.join(target, name), {recursive: true})));
+};
+
+/** Packs a project, installs the tarball globally below a prefix, and returns the path of the command. */
+export const installTarball = async (project: string, prefix: string): Promise<string> => {
+	const {stdout: tarball} = await runAsUser('npm', ['pack', '--silent'], {cwd: project});
+	await runAsUser('npm', ['install', '--global', '--offline', `--prefix=${prefix}`, path.join(project, tarball)]);
+	return path.join(prefix, 'bin', 'helm-triage');
+};
