@@ -1,7 +1,9 @@
 import {belongsTo} from '../core/ledger/belongs-to.ts';
+import {releaseNameOf} from '../core/ledger/identity.ts';
 import {joinAnd} from '../core/ledger/words.ts';
 import type {StoredObject} from '../core/object/stored-object.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
+import {suggest} from '../core/text/suggest.ts';
 import type {LedgerListing} from '../ports/ledger-store.ts';
 import type {Session} from '../ports/session.ts';
 import type {Step} from '../ports/step.ts';
@@ -92,5 +94,29 @@ export async function * findRelease(session: Looking, {namespace, name}: Release
 		return ok({namespace: null, objects: ofOneDriver(unplaced, session.driver), listing: anywhere.value});
 	}
 
-	return anywhere.ok && namespace === null && session.world === 'folder' && places.length === 1 ? ok({namespace: places[0]!, objects: ofOneDriver(objects, session.driver), listing: anywhere.value}) : nowhere({name, namespace: wanted, world: session.world}, anywhere, places.filter(place => place !== null && place !== wanted).map(String).toSorted());
+	if (anywhere.ok && namespace === null && session.world === 'folder' && places.length === 1) {
+		return ok({namespace: places[0]!, objects: ofOneDriver(objects, session.driver), listing: anywhere.value});
+	}
+
+	const missing = nowhere({name, namespace: wanted, world: session.world}, anywhere, places.filter(place => place !== null && place !== wanted).map(String).toSorted());
+	if (places.length > 0) {
+		return missing;
+	}
+
+	const others = yield * inside(session.store.list({namespace, name: null}, signal));
+	const similar = others.ok ? similarReleases(name, wanted, others.value.objects) : [];
+	return similar.length === 0 ? missing : fail('not-found', missing.problem.message, `Did you mean ${similar.join(' or ')}? ${missing.problem.hint ?? ''}`);
 }
+
+const maxSuggestions = 3;
+
+/** Releases whose names resemble or contain `typed`, those in the current namespace first. */
+const similarReleases = (typed: string, currentNamespace: string, objects: readonly StoredObject[]): readonly string[] => {
+	const lowercase = typed.toLowerCase();
+	const matches = objects
+		.map(object => ({namespace: object.namespace, name: releaseNameOf(object) ?? ''}))
+		.filter(({name}) => name !== '' && (name.split('-').includes(lowercase) || suggest(lowercase, [name]) !== null))
+		.toSorted((a, b) => Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace)
+			|| Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length));
+	return [...new Set(matches.map(({namespace, name}) => namespace === null ? name : `${namespace}/${name}`))].slice(0, maxSuggestions);
+};
