@@ -1,6 +1,6 @@
 import {joinShown, words, type Shown} from '../../core/text/shown.ts';
+import {fit, widthOf} from '../../core/text/width.ts';
 import {paint, type Tone} from './colour.ts';
-import {measureFor, type Measure} from './measure.ts';
 
 /** One column of a table. */
 export type Column = {
@@ -18,7 +18,7 @@ export const cell = (text: Shown, tone: Tone = 'plain'): Cell => ({text, tone});
 const gap = words('  ');
 
 /** A loop, since a spread of ten thousand arguments may not fit the stack. */
-const widestOf = (texts: readonly Shown[], {widthOf}: Measure): number => {
+const widestOf = (texts: readonly Shown[]): number => {
 	let widest = 0;
 
 	for (const text of texts) {
@@ -57,14 +57,13 @@ Cells hold one line each. The last column is not padded.
 */
 export const table = async (head: readonly Column[], rows: ReadonlyArray<readonly Cell[]>, {columns, colour}: {readonly columns: number | null; readonly colour: boolean}): Promise<Shown> => {
 	const lines = [head.map(({title}) => cell(title, 'quiet')), ...rows];
-	const measure = await measureFor(lines.flat().map(({text}) => text));
-	const natural = head.map((_, index) => widestOf(lines.map(cells => cells[index]!.text), measure));
+	const natural = head.map((_, index) => widestOf(lines.map(cells => cells[index]!.text)));
 	const widths = columns === null ? natural : fitWidths(natural, head, columns);
 
 	const fitted = ({text}: Cell, index: number): Shown => {
 		const {align} = head[index]!;
-		const isShort = index === head.length - 1 && align === 'left' && measure.widthOf(text) <= widths[index]!;
-		return isShort ? text : measure.fit(text, widths[index]!, align);
+		const isShort = index === head.length - 1 && align === 'left' && widthOf(text) <= widths[index]!;
+		return isShort ? text : fit(text, widths[index]!, align);
 	};
 
 	const lineOf = (cells: readonly Cell[]): Shown => joinShown(cells.map((one, index) => colour ? paint(fitted(one, index), one.tone) : fitted(one, index)), gap).trimEnd() as Shown;
