@@ -1,13 +1,15 @@
 import type {Config} from '../core/config/types.ts';
 import type {ExitCode, Result} from '../core/problem/problem.ts';
+import type {Shown} from '../core/text/shown.ts';
 import type {Session} from '../ports/session.ts';
 import type {SessionOptions} from '../ports/session-options.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
 import {reportBug} from './bug.ts';
-import type {Command, Context, FlagValues} from './command.ts';
+import type {Command, Context} from './command.ts';
 import type {Host, StopReason} from './output/host.ts';
 import type {Output} from './output/output.ts';
 import {parseFlags} from './parse/parse-flags.ts';
+import type {NamedRelease} from './parse/release-name.ts';
 import {sessionOptions} from './parse/session-options.ts';
 import {flagsOf} from './usage.ts';
 
@@ -16,7 +18,7 @@ export type Worlds = {
 	readonly compose: (options: SessionOptions) => Promise<Result<Session>>;
 	readonly composeLocal: (options: SessionOptions) => Promise<LocalSession>;
 	readonly composeConfig: (options: SessionOptions) => Promise<Result<Config>>;
-	readonly startInterface: (session: Session, options: SessionOptions) => Promise<ExitCode>;
+	readonly startInterface: (session: Session, options: SessionOptions & {readonly release?: NamedRelease}) => Promise<ExitCode>;
 };
 
 /** What one run of the command line has. */
@@ -28,7 +30,7 @@ export type Run = {
 
 /** Calls a command with the rest of its line, and stops it when it is interrupted. */
 export const call = async (command: Command, tokens: readonly string[], {host, worlds, output}: Run): Promise<ExitCode> => {
-	const parsed = await parseFlags(tokens, flagsOf(command), `\`helm-triage help ${command.name}\` lists its flags.`);
+	const parsed = parseFlags(tokens, flagsOf(command), `\`helm-triage help ${command.name}\` lists its flags.`);
 
 	if (!parsed.ok) {
 		return output.problem(parsed.problem);
@@ -41,6 +43,9 @@ export const call = async (command: Command, tokens: readonly string[], {host, w
 		return output.problem(options.problem);
 	}
 
+	const requested = (command.outputs.length > 1 ? flags.text('output') : null) ?? command.outputs[0];
+	const format = requested === 'yaml' && !command.outputs.includes('yaml') ? 'json' : requested;
+	const writer = requested === 'yaml' ? await withYaml(output) : output;
 	const stopper = new AbortController();
 	let stopped: StopReason | null = null;
 	const release = host.onStop(reason => {
@@ -51,7 +56,7 @@ export const call = async (command: Command, tokens: readonly string[], {host, w
 	const forget = host.onCrash(error => reportBug(error, host, output));
 
 	try {
-		const code = await command.run(context(command, {words, flags, options: options.value}, {host, worlds, output}, stopper.signal));
+		const code = await command.run(context({words, flags, format, options: options.value}, {host, worlds, output: writer}, stopper.signal));
 		// A reader that went away, as `head` does, has all that it wanted.
 		return stopped === 'closed' ? 0 : code;
 	} finally {
@@ -60,12 +65,23 @@ export const call = async (command: Command, tokens: readonly string[], {host, w
 	}
 };
 
-type Call = {readonly words: readonly string[]; readonly flags: FlagValues; readonly options: SessionOptions};
+/** Prints structured output as YAML instead of JSON. Its strings are already redacted. */
+const withYaml = async (output: Output): Promise<Output> => {
+	const {printYaml} = await import('../core/print/yaml.ts');
+	return {
+		...output,
+		json(value) {
+			output.print(printYaml(value) as Shown);
+		},
+	};
+};
 
-const context = (command: Command, {words, flags, options}: Call, {host, worlds, output}: Run, signal: AbortSignal): Context => ({
+type Call = Pick<Context, 'words' | 'flags' | 'format' | 'options'>;
+
+const context = ({words, flags, format, options}: Call, {host, worlds, output}: Run, signal: AbortSignal): Context => ({
 	words,
 	flags,
-	format: (command.outputs.length > 1 ? flags.text('output') : null) ?? command.outputs[0],
+	format,
 	options,
 	async open() {
 		const session = await worlds.compose(options);

@@ -1,3 +1,4 @@
+import type {Flag as BaseFlag, FlagValues} from '../core/command/flags.ts';
 import type {Config} from '../core/config/types.ts';
 import type {ExitCode, Result} from '../core/problem/problem.ts';
 import type {Shown} from '../core/text/shown.ts';
@@ -6,36 +7,11 @@ import type {Session} from '../ports/session.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
 import type {Output} from './output/output.ts';
 
-/**
-One flag as data: the parser, the usage text and the readme's table are made from it.
+export type {FlagValues} from '../core/command/flags.ts';
 
-`kind` decides how its value is read: `text` as it stands; `choice` one of `choices`; `duration` as Go writes it (`15m`, `1h30m`), in seconds; `size` as `64MiB`, in bytes; `list` may be given more than once; `yes` takes no value but may be written `=false`.
-*/
-export type Flag = {
-	/** As it is written, without dashes: `all-namespaces`. */
-	readonly name: string;
-	/** One letter; null without one. */
-	readonly short: string | null;
-	readonly kind: 'yes' | 'text' | 'choice' | 'duration' | 'size' | 'list';
-	/** What stands for the value in the usage text, as `PATH`; null for `yes`. */
-	readonly value: string | null;
-	readonly choices: readonly string[];
-	/** The value of the flag without one, for a flag whose value may be left out: it is then given by `=` alone, so that the next word is none. Null for a flag that has one or none. */
-	readonly bare: string | null;
-	readonly summary: string;
-};
-
-/** What was given on the command line. Asking for a flag that the command does not declare is a bug and throws. */
-export type FlagValues = {
-	/** True where the flag was given and not switched off by `=false`. */
-	readonly yes: (name: string) => boolean;
-	/** Of `text` and `choice`; null where it was not given. The last one counts. */
-	readonly text: (name: string) => string | null;
-	/** Seconds of a `duration`, bytes of a `size`; null where it was not given. */
-	readonly number: (name: string) => number | null;
-	readonly list: (name: string) => readonly string[];
-	/** Whether it was given at all, be it as `=false`. */
-	readonly given: (name: string) => boolean;
+export type Flag = BaseFlag & {
+	/** Other long names, such as Helm's spelling of a kubectl flag. */
+	readonly aliases?: readonly string[];
 };
 
 /** What a command gets: its words and flags, a world to open when it needs one, and the one way out for text. */
@@ -68,11 +44,13 @@ export type Command = {
 	readonly summary: string;
 	/** How it is called, without `helm-triage`: `history NAME`. */
 	readonly usage: readonly string[];
+	/** Complete command lines, without `helm-triage`, shown at the top of its help. */
+	readonly examples?: readonly string[];
 	/** Paragraphs for its help, each one line. */
 	readonly notes: readonly string[];
 	/** Its own flags; those that every command has come on top. */
 	readonly flags: readonly Flag[];
-	/** What `-o` takes; the first is the default. */
+	/** What `-o` takes; the first is the default. With `json` but no `yaml`, `-o yaml` runs the command as `json` and prints the result as YAML. */
 	readonly outputs: readonly [string, ...string[]];
 	readonly run: (context: Context) => Promise<ExitCode>;
 };

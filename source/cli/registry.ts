@@ -3,8 +3,17 @@ import type {Command} from './command.ts';
 /** The commands that a program has, by name, each loaded when it is asked for. */
 export type Registry = Readonly<Record<string, () => Promise<Command>>>;
 
-/** Loads one command by its name; null when there is none of that name. */
-export const loadCommand = async (commands: Registry, name: string): Promise<Command | null> => Object.hasOwn(commands, name) ? commands[name]!() : null;
+/** Helm's short command names. */
+const aliases: ReadonlyMap<string, string> = new Map([['ls', 'list'], ['hist', 'history']]);
+
+/** Every word that is treated as a command rather than a release name. */
+export const commandNames = (commands: Registry): readonly string[] => [...Object.keys(commands), ...aliases.keys(), 'help'];
+
+/** Loads a command by name or alias; null if there is none. */
+export const loadCommand = async (commands: Registry, word: string): Promise<Command | null> => {
+	const name = aliases.get(word) ?? word;
+	return Object.hasOwn(commands, name) ? commands[name]!() : null;
+};
 
 /** Loads all of them, for the help text and the readme's table. */
 export const loadCommands = async (commands: Registry): Promise<readonly Command[]> => Promise.all(Object.values(commands).map(async load => load()));

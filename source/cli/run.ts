@@ -3,14 +3,13 @@ import {createRedactor} from '../core/redact/create-redactor.ts';
 import type {Redactor} from '../core/redact/redactor.ts';
 import {reportBug} from './bug.ts';
 import {call, type Run, type Worlds} from './call.ts';
-import {openInterface} from './open-interface.ts';
+import {openInterface, openRelease, unknownCommand} from './open-interface.ts';
 import {wantsColour} from './output/colour.ts';
 import type {Host} from './output/host.ts';
 import {createOutput, type Output} from './output/output.ts';
 import {globalFlags, outputFlag} from './parse/global-flags.ts';
-import {splitCommand} from './parse/split-command.ts';
-import {loadCommand, loadCommands, type Registry} from './registry.ts';
-import {unknownCommand} from './unknown-command.ts';
+import {beforeSeparator, splitCommand} from './parse/parse-flags.ts';
+import {commandNames, loadCommand, loadCommands, type Registry} from './registry.ts';
 import {commandUsage, usage} from './usage.ts';
 
 /** Redacts what is said before there is a session, such as a flag with a token in it. */
@@ -34,16 +33,20 @@ export const run = async (line: readonly string[], host: Host, worlds: Worlds, c
 
 const dispatch = async (line: readonly string[], commands: Registry, context: Run): Promise<ExitCode> => {
 	const {output} = context;
-	const {command: name, tokens} = splitCommand(line, [...globalFlags, outputFlag(['table'])], Object.keys(commands));
-	const end = tokens.indexOf('--');
-	const wantsHelp = tokens.slice(0, end === -1 ? undefined : end).some(token => token === '--help' || token === '-h');
+	if (line[0] === '__complete') {
+		const {printCompletions} = await import('./commands/completion.ts');
+		return printCompletions(line.slice(line[1] === '--' ? 2 : 1), commands, context);
+	}
+
+	const {command: name, tokens} = splitCommand(line, [...globalFlags, outputFlag(['table'])], commandNames(commands));
+	const wantsHelp = beforeSeparator(tokens).some(token => token === '--help' || token === '-h');
 
 	if (name === 'help' || (wantsHelp && name === null)) {
-		return help(name === 'help' ? tokens.find(token => !token.startsWith('-')) ?? null : null, commands, output);
+		return help(name === 'help' ? splitCommand(tokens, globalFlags, commandNames(commands)).command : null, commands, output);
 	}
 
 	if (name === null) {
-		return openInterface(tokens, Object.keys(commands), context);
+		return openInterface(tokens, commandNames(commands), context);
 	}
 
 	if (wantsHelp) {
@@ -51,11 +54,11 @@ const dispatch = async (line: readonly string[], commands: Registry, context: Ru
 	}
 
 	const command = await loadCommand(commands, name);
-	return command === null ? output.problem(unknownCommand(name, Object.keys(commands))) : call(command, tokens, context);
+	return command === null ? openRelease(name, line, commandNames(commands), context) : call(command, tokens, context);
 };
 
 const help = async (name: string | null, commands: Registry, output: Output): Promise<ExitCode> => {
-	if (name === null) {
+	if (name === null || name === 'help') {
 		output.print(usage(await loadCommands(commands)));
 		return 0;
 	}
@@ -63,7 +66,7 @@ const help = async (name: string | null, commands: Registry, output: Output): Pr
 	const command = await loadCommand(commands, name);
 
 	if (command === null) {
-		return output.problem(unknownCommand(name, Object.keys(commands)));
+		return output.problem(unknownCommand(name, commandNames(commands)));
 	}
 
 	output.print(commandUsage(command));

@@ -1,20 +1,21 @@
 import type {Shown} from '../core/text/shown.ts';
+import {wrap} from '../core/text/wrap.ts';
 import type {Command, Flag} from './command.ts';
 import {globalFlags, outputFlag} from './parse/global-flags.ts';
 
 /** What each exit code means, in the order of its number. */
 export const exitCodes: ReadonlyArray<readonly [number, string]> = [
-	[0, 'fine; list and history always, when they could read'],
-	[1, 'a fault of helm-triage itself'],
-	[2, 'the command line or the config file is wrong, or there is no Helm where one is needed'],
-	[3, 'there is something to do: a finding, or a rehearsal that says stop'],
-	[4, 'not found'],
-	[5, 'not allowed, by the cluster or by --read-only'],
-	[6, 'the cluster cannot be reached'],
-	[7, 'something moved since the preview'],
-	[8, 'a record has a fault'],
-	[9, 'the action ran and failed'],
-	[130, 'interrupted, or not confirmed'],
+	[0, 'Success (list and history: whatever state the releases are in)'],
+	[1, 'Internal error in helm-triage'],
+	[2, 'Invalid arguments or config file, or Helm is required but not installed'],
+	[3, 'Attention needed: a finding, a difference or a blocked plan'],
+	[4, 'Not found'],
+	[5, 'Forbidden by the cluster or by --read-only'],
+	[6, 'Cluster unreachable'],
+	[7, 'The release or cluster changed after the plan was made'],
+	[8, 'Corrupt release record'],
+	[9, 'The action ran and failed'],
+	[130, 'Interrupted or not confirmed'],
 ];
 
 /** Every flag that a command takes: its own, its output formats, and those of every command. */
@@ -25,71 +26,72 @@ const valueWords = ({value, bare}: Flag): string => value === null ? '' : (bare 
 /** One flag as it is written in help: `-n, --namespace NAME`, `--wait[=watcher|legacy]`. */
 export const flagWords = (flag: Flag): string => `${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${valueWords(flag)}`;
 
-/** Breaks a paragraph of our own into lines of so many columns. */
-const fill = (paragraph: string, columns: number): readonly string[] => {
-	const lines: string[] = [];
+const helpWidth = 80;
 
-	for (const word of paragraph.split(' ')) {
-		const line = lines.at(-1);
+/** A longer term gets a line of its own, so that descriptions keep enough room. */
+const maxTermWidth = 26;
 
-		if (line === undefined || line.length + 1 + word.length > columns) {
-			lines.push(word);
-		} else {
-			lines[lines.length - 1] = `${line} ${word}`;
-		}
-	}
+type Definition = readonly [term: string, description: string];
 
-	return lines;
-};
+const examples: readonly Definition[] = [
+	['helm-triage', 'Browse releases in the terminal UI'],
+	['helm-triage --demo', 'Try it without a cluster'],
+	['helm-triage api -n shop', 'Open one release'],
+	['helm-triage list -A --failed', 'List failed releases'],
+	['helm-triage triage shop/api', 'Find out what is wrong and what to do'],
+	['helm-triage diff shop/api', 'See what the last upgrade changed'],
+	['helm-triage rollback shop/api', 'Preview, confirm and run a rollback'],
+	['helm-triage decode secret.yaml', 'Decode a release Secret'],
+];
 
-/** Columns of help: what a terminal of 80 shows without wrapping. */
-const room = 80;
+/** Commands that are not listed here are actions, so a new action needs no entry. */
+const groups: ReadonlyArray<readonly [title: string, names: readonly string[] | 'actions']> = [
+	['Diagnose problems', ['list', 'triage', 'status', 'explain', 'runbook']],
+	['Inspect a release', ['history', 'diff', 'drift', 'show', 'get', 'decode', 'report']],
+	['Fix a release (shows a plan and asks first)', 'actions'],
+	['Other commands', ['completion', 'version']],
+];
 
-/** Two columns; what does not fit the second goes on below itself. */
-const pairs = (rows: ReadonlyArray<readonly [string, string]>, width: number): string => rows
-	.map(([left, right]) => `  ${left.padEnd(width)}  ${fill(right, room - width - 4).join(`\n${' '.repeat(width + 4)}`)}`)
-	.join('\n');
+const formatDefinitions = (rows: readonly Definition[], width: number): readonly string[] => rows.flatMap(([term, description]) => {
+	const lines = [...term.length > width ? [''] : [], ...wrap(description as Shown, helpWidth - width - 4)];
+	return lines.map((line, index) => `${(index === 0 ? term : '').padEnd(width)}  ${line}`.trimEnd());
+});
 
-const widest = (rows: ReadonlyArray<readonly [string, string]>): number => Math.max(...rows.map(([left]) => left.length));
+const widestTerm = (rows: readonly Definition[]): number => Math.max(...rows.map(([term]) => term.length));
 
-const flagRows = (flags: readonly Flag[]): ReadonlyArray<readonly [string, string]> => flags.map(flag => [flagWords(flag), flag.summary] as const);
+const formatFlags = (flags: readonly Flag[]): readonly string[] => formatDefinitions(
+	flags.map(flag => [flagWords(flag), [flag.summary, ...(flag.aliases ?? []).map(alias => `(also --${alias})`)].join(' ')]),
+	maxTermWidth,
+);
 
-/** Text that is made from tables of our own alone, which hold no data. */
-const own = (text: string): Shown => text as Shown;
+const section = (title: string, lines: readonly string[]): string => lines.length === 0 ? '' : [title, ...lines].join('\n  ');
 
-/** The help of `helm-triage` itself. */
+const paragraph = (text: string): string => wrap(text as Shown, helpWidth).join('\n');
+
+/** Help contains no user data, so it needs no redaction. */
+const joinSections = (sections: readonly string[]): Shown => sections.filter(Boolean).join('\n\n') as Shown;
+
 export const usage = (commands: readonly Command[]): Shown => {
-	const rows = commands.map(({name, summary}) => [name, summary] as const);
-	const flags = flagRows(globalFlags);
-	return own(`helm-triage opens when a Helm release misbehaves: what is broken, why, and
-what to do about it.
-
-Usage
-  helm-triage [flags]             open the terminal interface
-  helm-triage COMMAND [flags]     print an answer
-  helm-triage help COMMAND        how to call it
-
-Commands
-${pairs(rows, widest(rows))}
-
-Flags of every command, before or after its name
-${pairs(flags, widest(flags))}
-
-Exit codes
-${pairs(exitCodes.map(([code, meaning]) => [String(code).padStart(3), meaning] as const), 3)}`);
+	const rows = commands.map(({name, summary}): Definition => [name, summary]);
+	const grouped = new Set(groups.flatMap(([, names]) => names));
+	return joinSections([
+		'Find out why a Helm release is broken, and fix it safely.',
+		section('Examples', formatDefinitions(examples, widestTerm(examples))),
+		section('Usage', ['helm-triage [[NAMESPACE/]NAME[@REVISION]] [flags]', 'helm-triage COMMAND [flags]', 'helm-triage help COMMAND']),
+		...groups.map(([title, names]) => {
+			const members = names === 'actions' ? rows.filter(([name]) => !grouped.has(name)) : names.flatMap(name => rows.filter(([term]) => term === name));
+			return section(title, formatDefinitions(members, widestTerm(rows)));
+		}),
+		section('Global flags', formatFlags(globalFlags)),
+		section('Exit codes', formatDefinitions(exitCodes.map(([code, meaning]) => [String(code).padStart(3), meaning]), 3)),
+	]);
 };
 
-/** The help of one command. */
-export const commandUsage = (command: Command): Shown => {
-	const output = command.outputs.length > 1 ? [outputFlag(command.outputs)] : [];
-	const mine = flagRows([...command.flags, ...output]);
-	const all = flagRows(globalFlags);
-	const width = Math.max(widest(all), mine.length === 0 ? 0 : widest(mine));
-	return own([
-		fill(`${command.name}: ${command.summary}`, room).join('\n'),
-		`Usage\n${command.usage.map(line => `  helm-triage ${line}`).join('\n')}`,
-		...(command.notes.length === 0 ? [] : [command.notes.flatMap(note => fill(note, room)).join('\n')]),
-		...(mine.length === 0 ? [] : [`Flags\n${pairs(mine, width)}`]),
-		`Flags of every command\n${pairs(all, width)}`,
-	].join('\n\n'));
-};
+export const commandUsage = (command: Command): Shown => joinSections([
+	paragraph(command.summary),
+	section('Examples', (command.examples ?? []).map(line => `helm-triage ${line}`)),
+	section('Usage', command.usage.map(line => `helm-triage ${line}`)),
+	...command.notes.map(note => paragraph(note)),
+	section('Flags', formatFlags(flagsOf(command).filter(flag => !globalFlags.includes(flag)))),
+	section('Global flags', formatFlags(globalFlags)),
+]);

@@ -145,7 +145,7 @@ describe('what is not there', () => {
 		['frobnicate', 'There is no command "frobnicate".\n  `helm-triage help` lists the commands.'],
 		['list --chekc', 'There is no flag --chekc here.\n  Did you mean --check?'],
 		['list --reveal', 'There is no flag --reveal here.'],
-		['list -o xml', '--output cannot be "xml".\n  It is one of table, json, wide.'],
+		['list -o xml', '--output cannot be "xml".\n  It is one of table, json, wide, yaml.'],
 		['list extra', 'list does not know what to do with "extra".'],
 	])('%s exits 2', async (line, message) => {
 		const ended = await run(line);

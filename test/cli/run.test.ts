@@ -75,7 +75,7 @@ describe('the terminal interface', () => {
 	});
 
 	it.each([
-		[['--', 'api'], 'There is no command "api".'],
+		[['--', 'api', 'web'], 'There is no command "api".'],
 		[['--bogus'], 'There is no flag --bogus here.'],
 		[['-o', 'json'], 'There is no flag -o here.'],
 	])('refuses %j', async (line, message) => {

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {commands} from '../../source/cli/commands.ts';
+import {allCommands as commands} from '../../source/cli/every-command.ts';
+import {parseFlags} from '../../source/cli/parse/parse-flags.ts';
 import {loadCommands} from '../../source/cli/registry.ts';
 import {exitCodes, flagsOf} from '../../source/cli/usage.ts';
 import {problemExits} from '../../source/core/problem/problem.ts';
@@ -13,8 +14,22 @@ describe('help', () => {
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		expect(names.filter(name => !stdout.includes(`\n  ${name} `))).toEqual([]);
 		expect(stdout).toContain('  -n, --namespace NAME');
-		expect(stdout).toContain('  130  interrupted, or not confirmed');
+		expect(stdout).toContain('  130  Interrupted or not confirmed');
 		expect(Math.max(...stdout.split('\n').map(({length}) => length))).toBeLessThanOrEqual(80);
+	});
+
+	it('starts with examples and groups commands by task', async () => {
+		const {stdout} = await runCli(['help']);
+		const sections = stdout.split('\n\n');
+		expect(sections[1]).toMatch(/^Examples\n/v);
+		expect(sections.find(section => section.includes('\n  triage '))).toMatch(/^Diagnose problems/v);
+		expect(sections.find(section => section.includes('\n  rollback '))).toMatch(/^Fix a release/v);
+	});
+
+	it('uses only valid flags in examples', async () => {
+		for (const command of await loadCommands(commands)) {
+			expect((command.examples ?? []).filter(line => !parseFlags(line.split(' '), flagsOf(command), '').ok)).toEqual([]);
+		}
 	});
 
 	it.each([['--help'], ['-h'], ['-h', '--demo']])('is the same for %s', async (...line) => {

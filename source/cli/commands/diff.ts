@@ -11,23 +11,23 @@ import {
 import type {Redactor} from '../../core/redact/redactor.ts';
 import {compareRevisions, type CompareQuery} from '../../use-cases/compare-revisions.ts';
 import type {Command, Context} from '../command.ts';
-import {yes} from '../parse/flag.ts';
-import {parseRelease, parseRevision} from '../parse/release-name.ts';
-import {expectWords} from '../parse/words.ts';
+import {parseRevision, yes} from '../../core/command/flags.ts';
+import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {diffJson} from './diff/json.ts';
 import {diffText} from './diff/text.ts';
 
 /** `diff`: what changed between two stored revisions. Exits 3 when anything differs. */
 export const diff: Command = {
 	name: 'diff',
-	summary: 'what changed between two revisions: chart, values, manifest and hooks',
+	summary: 'Compare the values and manifests of two revisions',
 	usage: ['diff NAME', 'diff NAME REVISION', 'diff NAMESPACE/NAME REVISION REVISION'],
+	examples: ['diff payments/api', 'diff payments/api 3 5', 'diff api@3 api@5'],
 	notes: [
-		'Compares what Helm stored, and asks the cluster for the records and its kinds alone. With one revision it is compared with the newest, without any the newest with the one before.',
-		'Comments, white space and the order of keys are no difference. Hooks are compared as the manifest is. Secrets become fingerprints, equal for equal values.',
-		'Exits 0 when nothing differs, 3 when anything does, 8 when a record has a fault.',
+		'Compares the stored chart, values, manifest and hooks, not live resources. By default it compares the latest revision with the previous one; given one revision, it compares that with the latest.',
+		'Ignores comments, whitespace and key order. Secrets are replaced with fingerprints; equal values have equal fingerprints.',
+		'Exits 0 if nothing differs, 3 if anything does, and 8 if a record is corrupt.',
 	],
-	flags: [yes('all', 'values: the chart\'s defaults too, as Helm would compute them')],
+	flags: [revisionFlag, yes('all', 'Include the chart\'s default values')],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const query = readLine(context);
@@ -38,22 +38,18 @@ export const diff: Command = {
 /** Milliseconds after which a comparison ends in a summary, once for the fields and once for the lines of long texts. */
 const limit = 2000;
 
-const readLine = ({words, flags, options}: Context): Result<CompareQuery> => {
-	const named = expectWords(words, 1, 3, diff);
-	if (!named.ok) {
-		return named;
-	}
-
-	const [word, ...rest] = named.value as readonly [string, ...string[]];
-	const release = parseRelease(word, {namespace: options.namespace, revisions: true});
+const readLine = (context: Context): Result<CompareQuery> => {
+	const {words, flags} = context;
+	const release = releaseNamed(context, diff, {words: 3, revisions: true});
 	if (!release.ok) {
 		return release;
 	}
 
 	const {namespace, name, revision} = release.value;
 	const numbers: number[] = revision === null ? [] : [revision];
-	for (const one of rest) {
-		const number = parseRevision(one);
+	for (const word of words.slice(1)) {
+		const prefix = [`${name}@`, `${namespace}/${name}@`].find(candidate => word.startsWith(candidate)) ?? '';
+		const number = parseRevision(word.slice(prefix.length));
 		if (!number.ok) {
 			return number;
 		}

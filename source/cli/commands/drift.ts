@@ -2,27 +2,26 @@ import {isDrift} from '../../core/drift/is-drift.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
 import {inspectDrift} from '../../use-cases/inspect-drift.ts';
 import type {Command, Context} from '../command.ts';
+import {yes} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
-import {releaseNamed} from '../parse/release-named.ts';
+import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {driftJson} from './drift/json.ts';
 import {driftText} from './drift/text.ts';
 
 /** `drift`: how what runs differs from what Helm stored. Exits 3 when anything differs. */
 export const drift: Command = {
 	name: 'drift',
-	summary: 'stored manifest against live objects, field by field, with who did it',
+	summary: 'Compare the stored manifest with live resources',
 	usage: ['drift NAME', 'drift NAMESPACE/NAME@REVISION'],
+	examples: ['drift payments/api', 'drift payments/api@3 --server'],
 	notes: [
-		'Without a revision it is the one that Helm takes for deployed, else the newest. Changes nothing: --server asks the API server by a dry run.',
-		'Exits 0 when live equals stored, 3 when anything differs. Differences that mean nothing, and those that a rule of the config file takes out (drift.ignore), are folded and counted; --all prints them with their reasons.',
+		'Shows each changed field and its field manager. Uses the deployed revision by default, or the latest if none is deployed. Never changes the cluster.',
+		'Exits 3 if there is drift, otherwise 0. Insignificant differences and those matched by drift.ignore in the config file are only counted; --all lists them with reasons.',
 	],
 	flags: [
-		{
-			name: 'server', short: null, kind: 'yes', value: null, choices: [], bare: null, summary: 'compare by a server-side dry run of Helm\'s apply; needs the right to patch',
-		},
-		{
-			name: 'all', short: null, kind: 'yes', value: null, choices: [], bare: null, summary: 'print folded differences, and what others added, too',
-		},
+		revisionFlag,
+		yes('server', 'Compare using a server-side dry run; requires patch permission'),
+		yes('all', 'Include ignored differences and fields added by others'),
 	],
 	outputs: ['text', 'json'],
 	async run(context) {

@@ -9,11 +9,12 @@ import {explainText} from './explain/text.ts';
 /** `explain`: what a log says about Helm releases. Needs no cluster. Exits 3 with a finding, 0 without. */
 export const explain: Command = {
 	name: 'explain',
-	summary: 'what an error in a log means: the runbook row, what it is about, what to do',
+	summary: 'Explain the Helm errors in a log',
 	usage: ['explain FILE', 'explain -'],
+	examples: ['explain deploy.log'],
 	notes: [
-		'Reads what Helm, a CI runner, Terraform, Argo CD, Flux or kubectl printed, with colours, times and wrapped lines as they are. A lone - reads standard input. Asks no cluster.',
-		'Exits 3 when the log tells of a fault that the runbook knows, 0 when it does not.',
+		'Reads output from Helm, CI runners, Terraform, Argo CD, Flux or kubectl, including colors, timestamps and wrapped lines. Use - for standard input. Needs no cluster.',
+		'Exits 3 if the log contains a known error, otherwise 0.',
 	],
 	flags: [],
 	outputs: ['text', 'json'],

@@ -4,13 +4,14 @@ import {ownersOf} from '../../core/runbook/owners.ts';
 import type {History, Lock} from '../../core/ledger/types.ts';
 import {words} from '../../core/text/shown.ts';
 import {judgeLock} from '../../core/ledger/judge-lock.ts';
-import type {ExitCode} from '../../core/problem/problem.ts';
+import {fail, type ExitCode} from '../../core/problem/problem.ts';
 import type {JournalEntry} from '../../ports/file-system.ts';
 import {loadHistory} from '../../use-cases/load-history.ts';
 import {readOwnEntries} from '../../use-cases/read-own-entries.ts';
 import type {Command, Context} from '../command.ts';
+import {valued} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
-import {releaseNamed} from '../parse/release-named.ts';
+import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {historyJson} from './history/json.ts';
 import {journalJson, journalText, paragraphs} from './history/journal.ts';
 import {historyText} from './history/text.ts';
@@ -18,22 +19,28 @@ import {historyText} from './history/text.ts';
 /** `history`: every revision of a release, what Helm believes about it, and what cannot be so. Exits 0 whenever it could read. */
 export const history: Command = {
 	name: 'history',
-	summary: 'every revision of a release, its lock, and what does not add up',
-	usage: ['history NAME', 'history NAMESPACE/NAME'],
+	summary: 'Show the revisions, lock and inconsistencies of a release',
+	usage: ['history NAME', 'history NAMESPACE/NAME@REVISION'],
+	examples: ['history api -n payments', 'history payments/api --max 5'],
 	notes: [
-		'Newest first. Times are the server\'s own; a time that nobody stored is ·.',
-		'Below it stands what was done by helm-triage from this machine, as its journal has it; as JSON under `journal`, oldest first.',
+		'Lists the newest revision first, or starts at REVISION. Times come from the API server; · marks an unknown value. The lock and inconsistencies always cover the whole history.',
+		'Actions that helm-triage ran from this machine follow the table (in JSON: `journal`, oldest first).',
 	],
-	flags: [],
+	flags: [valued('max N', 'text', 'Maximum number of revisions to list (default 0, no limit)'), revisionFlag],
 	outputs: ['table', 'json'],
 	async run(context) {
 		const {output} = context;
-		const release = releaseNamed(context, history);
+		const release = releaseNamed(context, history, {revisions: true});
 		return release.ok ? historyOf(release.value, context) : output.problem(release.problem);
 	},
 };
 
-const historyOf = async ({namespace, name}: NamedRelease, {output, open, format, signal}: Context): Promise<ExitCode> => {
+const historyOf = async ({namespace, name, revision}: NamedRelease, {output, open, flags, format, signal}: Context): Promise<ExitCode> => {
+	const max = flags.text('max') ?? '0';
+	if (!/^\d+$/v.test(max)) {
+		return output.problem(fail('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.').problem);
+	}
+
 	const session = await open();
 
 	if (!session.ok) {
@@ -48,6 +55,12 @@ const historyOf = async ({namespace, name}: NamedRelease, {output, open, format,
 	}
 
 	const {history: read, serverTime, serverTimeIsFloor} = result.value;
+	const start = revision === null ? 0 : read.revisions.findIndex(entry => entry.revision === revision);
+	if (revision !== null && start === -1) {
+		return output.problem(fail('not-found', `Release ${name} has no revision ${revision}.`, 'Omit the revision to list all of them.').problem);
+	}
+
+	const revisions = read.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
 	const lock: Lock | null = judgeLock(read, {
 		now: serverTime,
 		nowIsFloor: serverTimeIsFloor,
@@ -62,7 +75,7 @@ const historyOf = async ({namespace, name}: NamedRelease, {output, open, format,
 		output.remark(output.text(entries.problem.message));
 	}
 
-	await print({read, lock, entries: entries.ok ? entries.value : []}, {today: serverTimeIsFloor ? clock.now() : serverTime ?? clock.now(), format, output});
+	await print({read: {...read, revisions}, lock, entries: entries.ok ? entries.value : []}, {today: serverTimeIsFloor ? clock.now() : serverTime ?? clock.now(), format, output});
 	return 0;
 };
 

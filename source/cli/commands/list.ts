@@ -1,23 +1,32 @@
 import type {ExitCode} from '../../core/problem/problem.ts';
 import type {Command, Context} from '../command.ts';
-import {shown} from '../../core/text/shown.ts';
+import {joinShown, shown, words} from '../../core/text/shown.ts';
 import type {LedgerListing} from '../../ports/ledger-store.ts';
 import {listReleases} from '../../use-cases/list-releases.ts';
 import type {Output} from '../output/output.ts';
-import {yes} from '../parse/flag.ts';
+import {yes} from '../../core/command/flags.ts';
 import {expectWords} from '../parse/words.ts';
 import {listJson} from './list/json.ts';
 import {listTable} from './list/table.ts';
 
+const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
+
 /** `list`: worst first. Exits 0 whenever it could read, whatever it found. */
 export const list: Command = {
 	name: 'list',
-	summary: 'what is broken: all releases, worst first',
+	summary: 'List releases, most urgent first (alias: ls)',
 	usage: ['list'],
+	examples: ['list -A', 'list -n payments --failed --pending -q'],
 	notes: [
-		'Reads the metadata of the records alone, so a status is what a label says until its record was read. --check and -o wide read the newest record of each release as well.',
+		'Lists releases of every status. Status filters can be combined, and apply to the latest revision.',
+		'The status comes from the labels of the release records. --check and -o wide also decode the latest record of each release.',
 	],
-	flags: [yes('check', 'read the newest record of each release and hold it against its labels')],
+	flags: [
+		yes('check', 'Verify the latest record of each release against its labels'),
+		yes('all', 'Show releases of every status (the default)', 'a'),
+		...statusFilters.map(status => yes(status, `Show ${status} releases`)),
+		yes('short', 'Print release names only', 'q'),
+	],
 	outputs: ['table', 'json', 'wide'],
 	async run(context) {
 		const named = expectWords(context.words, 0, 0, list);
@@ -40,10 +49,15 @@ const listAll = async ({output, open, format, flags, signal}: Context): Promise<
 		return output.problem(result.problem);
 	}
 
-	const {rows, listing} = result.value;
+	const {rows: allRows, listing} = result.value;
+	const statuses = flags.yes('all') ? [] : statusFilters.filter(status => flags.yes(status));
+	const rows = allRows.filter(({status}) => statuses.length === 0 || statuses.includes(status?.replace(/^pending-.*/v, 'pending') ?? ''));
+	const names = flags.yes('short') ? rows.map(({name}) => output.name(name)) : null;
 
 	if (format === 'json') {
-		output.json(listJson(rows, output));
+		output.json(names ?? listJson(rows, output));
+	} else if (names) {
+		output.print(joinShown(names, words('\n')));
 	} else {
 		const {serverTime: time, serverTimeIsFloor: isFloor} = listing;
 		output.print(await listTable(rows, {
@@ -51,7 +65,11 @@ const listAll = async ({output, open, format, flags, signal}: Context): Promise<
 		}));
 	}
 
-	remarks(listing, rows.length, scope.namespace, output);
+	if (rows.length === 0 && allRows.length > 0 && names === null) {
+		output.remark(output.line(`No ${statuses.join(' or ')} releases found.`));
+	}
+
+	remarks(listing, allRows.length, scope.namespace, output);
 	return 0;
 };
 

@@ -15,9 +15,10 @@ import {expectWords} from '../parse/words.ts';
 /** `runbook`: the situations that `triage` knows, or one of them. Needs no cluster. */
 export const runbook: Command = {
 	name: 'runbook',
-	summary: 'the situations that triage knows: what they mean, what is safe, what is not',
-	usage: ['runbook', 'runbook ROW'],
-	notes: ['What your team has to say on a row (runbook in the config file: a note, links, commands) stands on its page, and beside each finding of triage.'],
+	summary: 'List known problems, or read the runbook page for one',
+	usage: ['runbook', 'runbook RULE'],
+	examples: ['runbook stale-upgrade-lock', 'runbook -o markdown'],
+	notes: ['Team notes, links and commands from the `runbook` section of the config file appear on these pages and in triage findings.'],
 	flags: [],
 	outputs: ['text', 'json', 'markdown'],
 	async run(context) {

@@ -2,8 +2,9 @@ import {fail, ok, type ExitCode, type Result} from '../../core/problem/problem.t
 import type {Session} from '../../ports/session.ts';
 import {parts, showPart, type Part} from '../../use-cases/show-part.ts';
 import type {Command, Context} from '../command.ts';
-import {valued, yes} from '../parse/flag.ts';
-import {parseRelease, type NamedRelease} from '../parse/release-name.ts';
+import {valued, yes} from '../../core/command/flags.ts';
+import type {NamedRelease} from '../parse/release-name.ts';
+import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {suggest} from '../../core/text/suggest.ts';
 import {expectWords} from '../parse/words.ts';
 import {journalReveal} from './show/journal-reveal.ts';
@@ -13,48 +14,68 @@ import {printPart} from './show/print-part.ts';
 /** `show`: one part of one record. Exits 8 where the record has a fault. */
 export const show: Command = {
 	name: 'show',
-	summary: 'one part of one revision: values, manifest, hooks, notes, metadata or the whole record',
-	usage: ['show NAME PART', 'show NAME@REVISION PART', 'show NAMESPACE/NAME@REVISION PART'],
+	summary: 'Print the values, manifest or another part of a revision',
+	usage: ['show NAME PART', 'show NAMESPACE/NAME@REVISION PART'],
+	examples: ['show payments/api values', 'show payments/api@3 manifest --redacted'],
 	notes: [
-		'PART is values, manifest, hooks, notes, metadata or record. Without a revision it is the one that Helm takes for last.',
-		'Secrets become fingerprints, equal for equal values.',
-		'--recover brings back values that were lost: a file for helm upgrade -f. In a demo it is written in memory, and gone when the command ends.',
-		'Into a file or a pipe, values, manifest, hooks and record need --reveal or --redacted, so that nobody applies fingerprints by mistake; -o json needs neither.',
+		'PART is values, manifest, hooks, notes, metadata or record. The default revision is the latest that Helm can read.',
+		'Secrets are replaced with fingerprints; equal values have equal fingerprints. So that nobody applies fingerprints by mistake, piping or redirecting values, manifest, hooks or record requires --reveal, --redacted or -o json.',
+		'--recover saves values for `helm upgrade -f`. With --demo, nothing is written to disk.',
 	],
 	flags: [
-		yes('all', 'values: the chart\'s defaults too, as Helm would compute them'),
-		yes('reveal', 'secrets as they are stored; a line about it goes to the journal'),
-		yes('redacted', 'fingerprints, also into a file or a pipe'),
-		valued('recover FILE', 'text', 'values: write them into a new file that only you can read, in the clear, for helm upgrade -f; a line about it goes to the journal'),
-		yes('overwrite', 'with --recover: replace a file that is there'),
+		revisionFlag,
+		yes('all', 'Include the chart\'s default values', 'a'),
+		yes('reveal', 'Print secrets unredacted; recorded in the journal'),
+		yes('redacted', 'Allow redacted output to a file or pipe'),
+		valued('recover FILE', 'text', 'Write unredacted values to a new file with mode 0600; recorded in the journal'),
+		yes('overwrite', 'Let --recover replace an existing file'),
 	],
 	outputs: ['text', 'json', 'yaml'],
+	run: async context => runShow(show, context),
+};
+
+export const get: Command = {
+	...show,
+	name: 'get',
+	summary: 'Same as show, with the argument order of `helm get`',
+	usage: ['get PART NAME', 'get PART NAMESPACE/NAME@REVISION'],
+	examples: ['get values api -n payments', 'get manifest api --revision 3'],
 	async run(context) {
-		const asked = readLine(context);
-		const file = context.flags.text('recover');
-
-		if (!asked.ok) {
-			return context.output.problem(asked.problem);
-		}
-
-		return file === null ? showOne(asked.value, context) : recover(asked.value.release, file, context);
+		const [part, name, ...rest] = context.words;
+		const words = part === undefined || name === undefined ? context.words : [name, part === 'all' ? 'record' : part, ...rest];
+		return runShow(get, {...context, words});
 	},
 };
 
-type Asked = {readonly release: NamedRelease; readonly part: Part};
+type Asked = {readonly release: NamedRelease; readonly part: Part; readonly reveal: boolean; readonly all: boolean};
+
+const isPart = (word: string | undefined): boolean => (parts as readonly unknown[]).includes(word);
+
+const runShow = async (command: Command, context: Context): Promise<ExitCode> => {
+	const {words, flags, format, output} = context;
+	const isSwapped = words.length === 2 && isPart(words[0]) && !isPart(words[1]);
+	const asked = readLine(command, isSwapped ? {...context, words: words.toReversed()} : context);
+	if (!asked.ok) {
+		return output.problem(asked.problem);
+	}
+
+	const file = flags.text('recover');
+	return file === null ? showOne(asked.value, context) : recover(asked.value.release, file, {...context, format: format === 'yaml' ? 'json' : format});
+};
 
 /** The parts that somebody may feed to another tool. */
 const appliable: ReadonlySet<Part> = new Set(['values', 'manifest', 'hooks', 'record']);
 
 /** Everything that can be refused before anything is read. */
-const readLine = ({words, flags, options, output, format}: Context): Result<Asked> => {
-	const named = expectWords(words, 2, 2, show);
+const readLine = (command: Command, context: Context): Result<Asked> => {
+	const {words, flags, output, format} = context;
+	const named = expectWords(words, 2, 2, command);
 
 	if (!named.ok) {
 		return named;
 	}
 
-	const [word, wanted] = named.value as readonly [string, string];
+	const wanted = named.value[1]!;
 	const part = parts.find(candidate => candidate === wanted);
 
 	if (part === undefined) {
@@ -86,8 +107,8 @@ const readLine = ({words, flags, options, output, format}: Context): Result<Aske
 		);
 	}
 
-	const release = parseRelease(word, {namespace: options.namespace, revisions: true});
-	return release.ok ? ok({release: release.value, part}) : release;
+	const release = releaseNamed(context, command, {words: 2, revisions: true});
+	return release.ok ? ok({release: release.value, part, reveal: flags.yes('reveal'), all: flags.yes('all')}) : release;
 };
 
 /** What `--recover` goes with: the user's values, and nothing that asks for another form of them. */
@@ -109,17 +130,16 @@ const checkRecover = (part: Part, flags: Context['flags']): Result<null> => {
 	return file === '-' ? fail('usage', '--recover writes into a file, not to standard output.', 'Name a file; `--reveal` prints to standard output.') : ok(null);
 };
 
-const showOne = async ({release, part}: Asked, context: Context): Promise<ExitCode> => {
-	const {output, open, flags, format, signal} = context;
+export const showOne = async ({release, part, reveal, all}: Asked, context: Context): Promise<ExitCode> => {
+	const {output, open, format, signal} = context;
 	const session = await open();
 
 	if (!session.ok) {
 		return output.problem(session.problem);
 	}
 
-	const reveal = flags.yes('reveal');
 	const result = await output.drain(showPart(session.value, {
-		...release, part, reveal, all: flags.yes('all'), contents: format === 'json',
+		...release, part, reveal, all, contents: format === 'json',
 	}, signal));
 
 	if (!result.ok) {

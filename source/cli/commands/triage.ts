@@ -5,7 +5,7 @@ import type {LocalSession} from '../../use-cases/decode-file.ts';
 import {explainLogFile} from '../../use-cases/explain-log.ts';
 import {triageWatched} from '../../use-cases/triage-watched.ts';
 import type {Command, Context} from '../command.ts';
-import {valued} from '../parse/flag.ts';
+import {valued} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
 import {releaseNamed} from '../parse/release-named.ts';
 import {triageJson} from './triage/json.ts';
@@ -14,17 +14,18 @@ import {triageText} from './triage/text.ts';
 /** `triage`: what to do about a release. Exits 3 when there is a finding above `info`. */
 export const triage: Command = {
 	name: 'triage',
-	summary: 'what to do about a release: findings, evidence, ways out, commands',
+	summary: 'Diagnose a release and recommend what to do',
 	usage: ['triage NAME', 'triage NAMESPACE/NAME'],
+	examples: ['triage api -n payments', 'triage payments/api --log deploy.log'],
 	notes: [
-		'Changes nothing. Commands are printed whole, with context and namespace, ready for a shell.',
-		'With --log it also judges what left no record: objects of somebody else, a name in use, refused flags, the wrong namespace.',
+		'Never changes the cluster. Suggested commands include the context and namespace, ready to paste. Exits 3 if the release needs attention.',
+		'With --log it also diagnoses failures that leave no release record: ownership conflicts, a name in use, rejected flags or the wrong namespace.',
 	],
-	flags: [valued('log FILE', 'text', 'what Helm or the pipeline printed, joined with what the cluster says; - reads standard input')],
+	flags: [valued('log FILE', 'text', 'Helm or CI output to use as further evidence; - is standard input')],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const {output} = context;
-		const release = releaseNamed(context, triage);
+		const release = releaseNamed(context, triage, {revisions: 'ignore'});
 		return release.ok ? triageOne(release.value, context) : output.problem(release.problem);
 	},
 };

@@ -1,28 +1,33 @@
 import type {Flag} from '../command.ts';
-import {choice, valued, yes} from './flag.ts';
+import {choice, valued, yes} from '../../core/command/flags.ts';
 
-/** The flags that every command takes, before or after its name. `-o` comes on top, with what the command can print. */
+/** Flags that every command accepts, before or after its name. Names follow kubectl; aliases follow Helm. */
 export const globalFlags: readonly Flag[] = [
-	yes('demo', 'use the bundled demo cluster, in memory; nothing real is read or written'),
-	valued('from PATH', 'text', 'read a file or folder of records instead of a cluster; - is standard input'),
-	valued('context NAME', 'text', 'kubeconfig context'),
-	valued('namespace NAME', 'text', 'look in this namespace', 'n'),
-	yes('all-namespaces', 'look in all namespaces that you may read', 'A'),
-	valued('kubeconfig FILE', 'text', 'kubeconfig file'),
-	{...choice('driver', ['secret', 'secrets', 'configmap', 'configmaps', 'sql'], 'where Helm keeps its records: secret, configmap or sql; else HELM_DRIVER, else secret'), value: 'KIND'},
-	yes('read-only', 'refuse everything that changes a cluster'),
-	valued('request-timeout DURATION', 'duration', 'give a request up after so long without a byte (10s)'),
-	valued('config FILE', 'text', 'config file; else helm-triage/config.yaml in the XDG config folder'),
-	valued('trace FILE', 'text', 'write what was asked and answered to a file, redacted'),
-	valued('helm FILE', 'text', 'the Helm to run; else HELM_BIN, else helm on PATH'),
-	valued('stale-after DURATION', 'duration', 'a younger lock is not called stale without other evidence (15m)'),
-	valued('watch-for DURATION', 'duration', 'watch a lock for so long for signs of its client, by two samples of records and objects (20s in the terminal UI, else off)'),
-	valued('client-dead REASON', 'text', 'your word that the Helm client behind a lock is dead, and how you know'),
-	valued('max-decoded SIZE', 'size', 'largest record that is unpacked, in bytes (64MiB)'),
-	yes('no-color', 'no colours, as with NO_COLOR set'),
-	yes('version', 'print the version'),
-	yes('help', 'print help', 'h'),
+	valued('namespace NAME', 'text', 'Namespace of the release', 'n'),
+	yes('all-namespaces', 'Use all namespaces that you can read', 'A'),
+	{...valued('context NAME', 'text', 'Kubeconfig context to use'), aliases: ['kube-context']},
+	valued('kubeconfig FILE', 'text', 'Path to the kubeconfig file'),
+	{...valued('as USER', 'text', 'User or service account to impersonate'), aliases: ['kube-as-user']},
+	{...valued('as-group GROUP', 'list', 'Group to impersonate; can be repeated'), aliases: ['kube-as-group']},
+	valued('request-timeout DURATION', 'duration', 'Time to wait for data from the API server; 0 means no limit (default 60s)'),
+	{...choice('driver', ['secret', 'secrets', 'configmap', 'configmaps', 'sql'], 'Helm storage driver: secret, configmap or sql (default $HELM_DRIVER, or secret)'), value: 'KIND'},
+	yes('demo', 'Use the built-in, in-memory demo cluster'),
+	valued('from PATH', 'text', 'Read release records from a file or directory instead of a cluster; - is standard input'),
+	yes('read-only', 'Reject any action that changes the cluster'),
+	valued('config FILE', 'text', 'Config file (default $XDG_CONFIG_HOME/helm-triage/config.yaml)'),
+	valued('trace FILE', 'text', 'Log requests and responses to a file, redacted'),
+	valued('helm FILE', 'text', 'Helm binary (default $HELM_BIN, or helm on PATH)'),
+	valued('stale-after DURATION', 'duration', 'Minimum age at which a lock can be considered stale without other evidence (default 15m)'),
+	valued('watch-for DURATION', 'duration', 'Time to watch a locked release for Helm activity, before diagnosis (default 20s in the UI, otherwise off) and after an action (default 60s); 0 skips it'),
+	valued('client-dead REASON', 'text', 'Declare that the Helm process holding the lock has stopped, and how you know'),
+	valued('max-decoded SIZE', 'size', 'Size limit for one decompressed release record (default 64MiB)'),
+	yes('no-color', 'Disable colored output, like NO_COLOR'),
+	yes('version', 'Print the version'),
+	yes('help', 'Show help', 'h'),
 ];
 
-/** The flag that chooses a command's output; a command with one form of output has none. */
-export const outputFlag = (outputs: readonly string[]): Flag => choice('output', outputs, `output format (${outputs[0]!})`, 'o');
+/** The `-o` flag. Every command that prints JSON can also print YAML. */
+export const outputFlag = (outputs: readonly string[]): Flag => {
+	const formats = outputs.includes('json') && !outputs.includes('yaml') ? [...outputs, 'yaml'] : outputs;
+	return {...choice('output', formats, `Output format: ${formats.join(', ')} (default ${formats[0]!})`, 'o'), value: 'FORMAT'};
+};

@@ -1,31 +1,183 @@
-import {ok, type Result} from '../../core/problem/problem.ts';
+import meow from 'meow';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import {parseDuration} from '../../core/text/parse-duration.ts';
+import {suggest} from '../../core/text/suggest.ts';
 import type {Flag, FlagValues} from '../command.ts';
-import {flagValues} from './flag-values.ts';
-import type {Given} from './read-tokens.ts';
-import {spell} from './spell.ts';
+import {parseSize} from './size.ts';
 
-/** Reads a command line without its command: words, and flags checked against what is known. `help` says where the flags are listed. Problem: `usage`. */
-export const parseFlags = async (tokens: readonly string[], known: readonly Flag[], help: string): Promise<Result<{readonly words: readonly string[]; readonly flags: FlagValues}>> => {
-	const spelled = spell(tokens, known, help);
+export type ParsedArguments = {readonly words: readonly string[]; readonly flags: FlagValues};
 
-	if (!spelled.ok) {
-		return spelled;
+type Failure = ReturnType<typeof fail>;
+
+/** Stands in for a lone `-`, which meow does not accept as a flag's value. No real argument can contain NUL. */
+const stdinPlaceholder = '\0';
+
+/** Parses positional arguments and flags. `help` is the hint for errors that have no better one. */
+export const parseFlags = (tokens: readonly string[], known: readonly Flag[], help: string): Result<ParsedArguments> => {
+	const options = beforeSeparator(tokens);
+	const expanded = options.flatMap(token => expandShortFlags(token, known));
+
+	// Meow would exit the process on an unknown flag, and ignores a flag whose value is missing.
+	for (const [index, token] of expanded.entries()) {
+		const failure = isFlag(token) ? checkFlag(token, expanded[index + 1], known, help) : null;
+		if (failure !== null) {
+			return failure;
+		}
 	}
 
-	const {words, tokens: flags} = spelled.value;
-	const values = flagValues(await given(flags, known), known);
-	return values.ok ? ok({words, flags: values.value}) : values;
+	const {input, flags} = meow({
+		importMeta: import.meta,
+		argv: [...expanded.map(token => withImpliedValue(token, known)), ...tokens.slice(options.length)],
+		pkg: {name: 'helm-triage'},
+		autoHelp: false,
+		autoVersion: false,
+		// As in Helm, any flag may be repeated and the last value wins.
+		flags: Object.fromEntries(known.map(({name, aliases = []}) => [
+			camelCase(name),
+			{type: 'string' as const, isMultiple: true as const, aliases: [...aliases]},
+		])),
+	});
+
+	const valuesOf = (name: string): readonly string[] => restoreStdin(flags[camelCase(name)] ?? []);
+	const invalid = known.flatMap(flag => valuesOf(flag.name).map(value => checkValue(flag, value, help))).find(Boolean);
+	return invalid ?? ok({words: restoreStdin(input), flags: flagValues(valuesOf, known)});
 };
 
-/** Flags whose value is one of a few words hold nothing to interpret, and are read as they are spelled; everything else is meow's. */
-const given = async (tokens: readonly string[], known: readonly Flag[]): Promise<Given> => {
-	const pairs = tokens.map(token => token.slice(2).split('=', 2) as [string, string]);
-	const isClosed = pairs.every(([name]) => known.some(flag => flag.name === name && ['yes', 'choice'].includes(flag.kind)));
+/**
+Separates the command name from the other arguments. Flags may precede it, and the command's own flags are not known
+yet, so a word after an unknown flag counts as that flag's value unless it names a command.
+*/
+export const splitCommand = (line: readonly string[], known: readonly Flag[], commands: readonly string[]): {readonly command: string | null; readonly tokens: readonly string[]} => {
+	const index = beforeSeparator(line).findIndex((token, position) => {
+		const previous = expandShortFlags(line[position - 1] ?? '', known).at(-1)!;
+		const isUnknownFlag = /^(?:--[^=]+|-\w)$/v.test(previous) && findFlag(previous, known) === undefined;
+		return !isFlag(token) && (isUnknownFlag ? commands.includes(token) : flagAwaitingValue(previous, known) === undefined);
+	});
+	return index === -1 ? {command: null, tokens: line} : {command: line[index]!, tokens: line.toSpliced(index, 1)};
+};
 
-	if (isClosed) {
-		return new Map(pairs.map(([name, value]) => [name, [value]]));
+/** The arguments before `--`. Everything after it is positional. */
+export const beforeSeparator = (tokens: readonly string[]): readonly string[] => tokens.includes('--') ? tokens.slice(0, tokens.indexOf('--')) : tokens;
+
+/** The flag in `token` that takes the next argument as its value, if any. */
+export const flagAwaitingValue = (token: string, known: readonly Flag[]): Flag | undefined => {
+	const flag = findFlag(expandShortFlags(token, known).at(-1)!, known);
+	return flag !== undefined && impliedValue(flag) === null ? flag : undefined;
+};
+
+export const findFlag = (token: string, known: readonly Flag[]): Flag | undefined => known.find(flag => longNames(flag).includes(token));
+
+export const longNames = ({name, aliases = []}: Flag): readonly string[] => [name, ...aliases].map(long => `--${long}`);
+
+const isFlag = (token: string): boolean => token.startsWith('-') && token !== '-';
+
+const camelCase = (name: string): string => name.replaceAll(/-[a-z]/gv, pair => pair.slice(1).toUpperCase());
+
+const restoreStdin = (values: readonly string[]): readonly string[] => values.map(value => value === stdinPlaceholder ? '-' : value);
+
+const impliedValue = (flag: Flag): string | null => flag.kind === 'yes' ? 'true' : flag.bare;
+
+/** Keeps meow from reading `--no-hooks` as a negation, or the word after `--wait` as its value. */
+const withImpliedValue = (token: string, known: readonly Flag[]): string => {
+	const flag = findFlag(token, known);
+	const value = flag === undefined ? null : impliedValue(flag);
+	if (value !== null) {
+		return `${token}=${value}`;
 	}
 
-	const {readTokens} = await import('./read-tokens.ts');
-	return readTokens(tokens, known);
+	return token === '-' ? stdinPlaceholder : token;
+};
+
+/** Helm and kubectl read `-ojson` as `--output=json`, where meow would see five flags. */
+const expandShortFlags = (token: string, known: readonly Flag[]): readonly string[] => {
+	const flag = known.find(({short}) => short !== null && token.startsWith(`-${short}`));
+	const rest = token.slice(2);
+	if (flag === undefined || (flag.kind === 'yes' && rest.startsWith('-'))) {
+		return [token];
+	}
+
+	if (rest === '') {
+		return [`--${flag.name}`];
+	}
+
+	return flag.kind === 'yes' && !rest.startsWith('=')
+		? [`--${flag.name}`, ...expandShortFlags(`-${rest}`, known)]
+		: [`--${flag.name}=${rest.replace(/^=/v, '')}`];
+};
+
+/**
+Whether two names differ by one missing, extra, wrong or swapped letter. Looser matching would suggest flags with
+another meaning, such as `--force-conflicts` for `--force`, or `--as` for `--ns`.
+*/
+const isTypo = (typed: string, name: string): boolean => {
+	let index = 0;
+	while (index < typed.length && typed[index] === name[index]) {
+		index++;
+	}
+
+	const [left, right] = [typed.slice(index), name.slice(index)];
+	const swapped = left.charAt(1) + left.charAt(0) + left.slice(2);
+	return typed.length > '--abc'.length && ([left.slice(1), swapped].includes(right) || [left, left.slice(1)].includes(right.slice(1)));
+};
+
+const checkFlag = (token: string, next: string | undefined, known: readonly Flag[], help: string): Failure | null => {
+	const name = token.split('=', 1)[0]!;
+	const flag = findFlag(name, known);
+	if (flag === undefined) {
+		const meant = known.flatMap(candidate => longNames(candidate)).find(candidate => isTypo(name, candidate));
+		return fail('usage', `There is no flag ${name.startsWith('--') ? name : name.slice(0, 2)} here.`, meant === undefined ? help : `Did you mean ${meant}?`);
+	}
+
+	const label = flag.value === null ? name : `${name} ${flag.value}`;
+	const needsNext = token === name && impliedValue(flag) === null;
+	if (token === `${name}=` || (needsNext && next === '')) {
+		return fail('usage', `${label} is empty.`, 'Leave it out, or give it a value.');
+	}
+
+	if (needsNext && (next === undefined || isFlag(next))) {
+		return fail('usage', `${label} needs a value.`, next === undefined ? help : `If the value is "${next}", write ${name}=${next}.`);
+	}
+
+	return token === name && flag.bare !== null && next !== undefined && flag.choices.includes(next)
+		? fail('usage', `${name} takes its value by = alone, since it may be left out.`, `Write ${name}=${next}.`)
+		: null;
+};
+
+const checkValue = ({name, kind, choices}: Flag, value: string, help: string): Failure | null => {
+	if (kind === 'yes' && value !== 'true' && value !== 'false') {
+		return fail('usage', `--${name} takes no value other than true or false, not "${value}".`, help);
+	}
+
+	if (kind === 'choice' && !choices.includes(value)) {
+		const meant = suggest(value, choices);
+		return fail('usage', `--${name} cannot be "${value}".`, meant === null ? `It is one of ${choices.join(', ')}.` : `Did you mean ${meant}?`);
+	}
+
+	if (kind === 'duration' && parseDuration(value) === null) {
+		return fail('usage', `--${name}: "${value}" is no duration.`, 'Write it with units, as 90s, 15m or 1h30m.');
+	}
+
+	return kind === 'size' && parseSize(value) === null ? fail('usage', `--${name}: "${value}" is no size.`, 'Write it as 64MiB, 500k or a number of bytes above zero.') : null;
+};
+
+const flagValues = (valuesOf: (name: string) => readonly string[], known: readonly Flag[]): FlagValues => {
+	const kindOf = (name: string): Flag['kind'] | undefined => known.find(flag => flag.name === name)?.kind;
+	const read = (name: string, ...kinds: ReadonlyArray<Flag['kind'] | undefined>): readonly string[] => {
+		if (!kinds.includes(kindOf(name))) {
+			throw new Error(`The command reads --${name}, which it does not declare as ${kinds.join(' or ')}`);
+		}
+
+		return valuesOf(name);
+	};
+
+	return {
+		yes: name => read(name, 'yes').at(-1) === 'true',
+		text: name => read(name, 'text', 'choice').at(-1) ?? null,
+		number(name) {
+			const value = read(name, 'duration', 'size').at(-1);
+			return value === undefined ? null : (kindOf(name) === 'size' ? parseSize : parseDuration)(value);
+		},
+		list: name => read(name, 'list'),
+		given: name => valuesOf(name).length > 0,
+	};
 };

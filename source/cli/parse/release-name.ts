@@ -1,4 +1,7 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import {parseRevision} from '../../core/command/flags.ts';
+
+export {parseRevision} from '../../core/command/flags.ts';
 
 /** A release as it was named on the command line; null where the words left it open. */
 export type NamedRelease = {
@@ -34,8 +37,3 @@ export const parseRelease = (word: string, {namespace, revisions}: {readonly nam
 	const revision = parseRevision(rest.slice(at + 1));
 	return revision.ok ? ok({namespace: own ?? namespace, name, revision: revision.value}) : revision;
 };
-
-/** Reads a revision number, from 1 up. Problem: `usage`. */
-export const parseRevision = (word: string): Result<number> => /^[1-9]\d{0,9}$/v.test(word)
-	? ok(Number(word))
-	: fail('usage', `"${word}" is no revision.`, 'Revisions are whole numbers from 1; `helm-triage history NAME` lists them.');

@@ -1,10 +1,57 @@
-import type {Result} from '../../core/problem/problem.ts';
-import type {Command, Context} from '../command.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import type {Command, Context, Flag} from '../command.ts';
+import {parseRevision, valued} from '../../core/command/flags.ts';
 import {parseRelease, type NamedRelease} from './release-name.ts';
 import {expectWords} from './words.ts';
 
-/** The release that a command's first word names, where it takes so many `words`, one unless told; `revisions` lets it say `NAME@REV`. Problem `usage`. */
-export const releaseNamed = (context: Pick<Context, 'words' | 'options'>, command: Pick<Command, 'name' | 'usage'>, {words = 1, revisions = false}: {readonly words?: number; readonly revisions?: boolean} = {}): Result<NamedRelease> => {
+export const revisionFlag: Flag = valued('revision N', 'text', 'Revision to use; same as NAME@N');
+
+type ReleaseArgumentOptions = {
+	/** Maximum number of positional arguments, including the release. */
+	readonly words?: number;
+	/**
+	Whether the command uses a revision. A read-only command about the whole release can `ignore` one, with a warning.
+	Actions must not: `uninstall api@3` would remove far more than it appears to.
+	*/
+	readonly revisions?: boolean | 'ignore';
+};
+
+/** Reads the release from the first positional argument, and its revision from `NAME@N` or `--revision N`. */
+export const releaseNamed = (
+	context: Pick<Context, 'words' | 'options' | 'flags' | 'output'>,
+	command: Pick<Command, 'name' | 'usage'>,
+	{words = 1, revisions = false}: ReleaseArgumentOptions = {},
+): Result<NamedRelease> => {
+	const {flags, options, output} = context;
 	const named = expectWords(context.words, 1, words, command);
-	return named.ok ? parseRelease(named.value[0]!, {namespace: context.options.namespace, revisions}) : named;
+	const release = named.ok ? parseRelease(named.value[0]!, {namespace: options.namespace, revisions: true}) : named;
+	if (!release.ok) {
+		return release;
+	}
+
+	const {name, revision} = release.value;
+	if (revision !== null && revisions !== true) {
+		const message = `${command.name} applies to the whole release, not only to revision ${revision}.`;
+		if (revisions === false) {
+			return fail('usage', message, `Remove @${revision} to continue.`);
+		}
+
+		output.remark(output.line(`${message} Use \`show\`, \`diff\` or \`drift\` to inspect that revision.`));
+		return ok({...release.value, revision: null});
+	}
+
+	const requested = flags.given('revision') ? flags.text('revision') : null;
+	// In Helm, --revision 0 selects the default.
+	if (requested === null || requested === '0') {
+		return release;
+	}
+
+	const parsed = parseRevision(requested);
+	if (!parsed.ok) {
+		return parsed;
+	}
+
+	return revision === null || revision === parsed.value
+		? ok({...release.value, revision: parsed.value})
+		: fail('usage', `${name}@${revision} conflicts with --revision ${parsed.value}.`, 'Specify the revision once.');
 };

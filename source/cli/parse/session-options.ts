@@ -3,7 +3,7 @@ import type {SessionOptions} from '../../ports/session-options.ts';
 import type {FlagValues} from '../command.ts';
 
 const defaults = {
-	requestTimeout: 10,
+	requestTimeout: 60,
 	staleAfter: 15 * 60,
 	maxDecodedBytes: 64 * 1024 * 1024,
 };
@@ -20,6 +20,10 @@ export const sessionOptions = (flags: FlagValues, environment: Readonly<Record<s
 		return fail('usage', `${worlds.join(' and ')} name different places to look at.`, 'Give one of them.');
 	}
 
+	if ((flags.given('as') || flags.given('as-group')) && (flags.yes('demo') || flags.given('from'))) {
+		return fail('usage', `--as and --as-group cannot be used with ${worlds[0]!}.`, 'Impersonation requires a real cluster.');
+	}
+
 	if (flags.given('namespace') && flags.yes('all-namespaces')) {
 		return fail('usage', '--namespace and --all-namespaces contradict each other.', 'Give one of them.');
 	}
@@ -29,6 +33,8 @@ export const sessionOptions = (flags: FlagValues, environment: Readonly<Record<s
 		from: flags.text('from'),
 		kubeconfig: flags.text('kubeconfig'),
 		context: flags.text('context'),
+		asUser: flags.text('as'),
+		asGroups: flags.list('as-group'),
 		namespace: flags.text('namespace'),
 		allNamespaces: flags.yes('all-namespaces'),
 		driver: flags.text('driver'),

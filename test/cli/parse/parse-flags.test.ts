@@ -1,15 +1,14 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {optionalChoice, valued, yes} from '../../../source/cli/parse/flag.ts';
+import {optionalChoice, valued, yes} from '../../../source/core/command/flags.ts';
 import {globalFlags, outputFlag} from '../../../source/cli/parse/global-flags.ts';
-import {parseFlags} from '../../../source/cli/parse/parse-flags.ts';
-import {splitCommand} from '../../../source/cli/parse/split-command.ts';
+import {parseFlags, splitCommand} from '../../../source/cli/parse/parse-flags.ts';
 
 const known = [...globalFlags, outputFlag(['table', 'json']), yes('no-hooks', 'no hooks'), valued('acknowledge CODE', 'list', 'lift a stop'), optionalChoice('wait', ['watcher', 'legacy'], 'watcher', 'how to wait')];
 const commands = ['list', 'history', 'show'];
 
-const parse = async (...tokens: string[]) => {
-	const parsed = await parseFlags(tokens, known, 'See help.');
+const parse = (...tokens: string[]) => {
+	const parsed = parseFlags(tokens, known, 'See help.');
 
 	if (!parsed.ok) {
 		throw new Error(`${parsed.problem.message} ${parsed.problem.hint ?? ''}`);
@@ -27,8 +26,8 @@ describe('one spelling for all', () => {
 		[['-n=payments']],
 		[['-An', 'payments']],
 		[['-n', 'shop', '--namespace=payments']],
-	])('%j', async tokens => {
-		const {words, flags} = await parse('api', ...tokens);
+	])('%j', tokens => {
+		const {words, flags} = parse('api', ...tokens);
 		expect(words).toEqual(['api']);
 		expect(flags.text('namespace')).toBe('payments');
 	});
@@ -39,20 +38,20 @@ describe('one spelling for all', () => {
 		[['--wait=legacy', 'api'], 'legacy'],
 		[['--wait', '-n', 'shop', 'api'], 'watcher'],
 		[['api'], null],
-	])('%j: a value that may be left out is none of the next word', async (tokens, wait) => {
-		const {words, flags} = await parse(...tokens);
+	])('%j: a value that may be left out is none of the next word', (tokens, wait) => {
+		const {words, flags} = parse(...tokens);
 		expect(words).toEqual(['api']);
 		expect(flags.text('wait')).toBe(wait);
 	});
 
-	it('refuses a word behind such a flag that could have been its value', async () => {
-		await expect(parse('api', '--wait', 'legacy')).rejects.toThrow('--wait takes its value by = alone, since it may be left out. Write --wait=legacy.');
-		await expect(parse('api', '--wait=')).rejects.toThrow('--wait');
-		await expect(parse('api', '--wait=ordered')).rejects.toThrow('--wait cannot be "ordered".');
+	it('refuses a word behind such a flag that could have been its value', () => {
+		expect(() => parse('api', '--wait', 'legacy')).toThrow('--wait takes its value by = alone, since it may be left out. Write --wait=legacy.');
+		expect(() => parse('api', '--wait=')).toThrow('--wait');
+		expect(() => parse('api', '--wait=ordered')).toThrow('--wait cannot be "ordered".');
 	});
 
-	it('keeps values as they are', async () => {
-		const {flags} = await parse('--client-dead', 'runner 12 was killed: see CI, a=b', '--context=arn:aws:eks:eu-west-1:1:cluster/x', '--from', '-', '--trace', '007', '--helm=1.5');
+	it('keeps values as they are', () => {
+		const {flags} = parse('--client-dead', 'runner 12 was killed: see CI, a=b', '--context=arn:aws:eks:eu-west-1:1:cluster/x', '--from', '-', '--trace', '007', '--helm=1.5');
 		expect(flags.text('client-dead')).toBe('runner 12 was killed: see CI, a=b');
 		expect(flags.text('context')).toBe('arn:aws:eks:eu-west-1:1:cluster/x');
 		expect(flags.text('from')).toBe('-');
@@ -60,8 +59,8 @@ describe('one spelling for all', () => {
 		expect(flags.text('helm')).toBe('1.5');
 	});
 
-	it('reads switches, also where their name begins with no', async () => {
-		const {flags} = await parse('--no-hooks', '--no-color=false', '--read-only=true', '-A');
+	it('reads switches, also where their name begins with no', () => {
+		const {flags} = parse('--no-hooks', '--no-color=false', '--read-only=true', '-A');
 		expect(flags.yes('no-hooks')).toBe(true);
 		expect(flags.yes('no-color')).toBe(false);
 		expect(flags.given('no-color')).toBe(true);
@@ -71,26 +70,26 @@ describe('one spelling for all', () => {
 		expect(flags.given('demo')).toBe(false);
 	});
 
-	it('gives durations in seconds and sizes in bytes, null where there is none', async () => {
-		const {flags} = await parse('--stale-after=1h30m', '--max-decoded', '1MiB');
+	it('gives durations in seconds and sizes in bytes, null where there is none', () => {
+		const {flags} = parse('--stale-after=1h30m', '--max-decoded', '1MiB');
 		expect(flags.number('stale-after')).toBe(5400);
 		expect(flags.number('max-decoded')).toBe(1_048_576);
 		expect(flags.number('request-timeout')).toBeNull();
 	});
 
-	it('collects what may be repeated', async () => {
-		const {flags} = await parse('--acknowledge', 'a', '--acknowledge=b');
+	it('collects what may be repeated', () => {
+		const {flags} = parse('--acknowledge', 'a', '--acknowledge=b');
 		expect(flags.list('acknowledge')).toEqual(['a', 'b']);
 	});
 
-	it('takes everything after -- for words', async () => {
-		const {words, flags} = await parse('one', '-A', '--', '--demo', '-n');
+	it('takes everything after -- for words', () => {
+		const {words, flags} = parse('one', '-A', '--', '--demo', '-n');
 		expect(words).toEqual(['one', '--demo', '-n']);
 		expect(flags.yes('demo')).toBe(false);
 	});
 
-	it('takes a lone dash for a word', async () => {
-		const {words} = await parse('-', '-A');
+	it('takes a lone dash for a word', () => {
+		const {words} = parse('-', '-A');
 		expect(words).toEqual(['-']);
 	});
 });
@@ -98,7 +97,7 @@ describe('one spelling for all', () => {
 describe('what is refused', () => {
 	it.each([
 		[['--contxt=a'], 'There is no flag --contxt here. Did you mean --context?'],
-		[['--name'], 'There is no flag --name here. Did you mean --namespace?'],
+		[['--name'], 'There is no flag --name here. See help.'],
 		[['--zzz'], 'There is no flag --zzz here. See help.'],
 		[['-x'], 'There is no flag -x here. See help.'],
 		[['-context'], 'There is no flag -c here. Did you mean --context?'],
@@ -109,19 +108,19 @@ describe('what is refused', () => {
 		[['-n='], '--namespace NAME is empty. Leave it out, or give it a value.'],
 		[['--demo=maybe'], '--demo takes no value other than true or false, not "maybe". See help.'],
 		[['-o', 'jsn'], '--output cannot be "jsn". Did you mean json?'],
-		[['-o', 'xml'], '--output cannot be "xml". It is one of table, json.'],
+		[['-o', 'xml'], '--output cannot be "xml". It is one of table, json, yaml.'],
 		[['--stale-after=15'], '--stale-after: "15" is no duration. Write it with units, as 90s, 15m or 1h30m.'],
 		[['--max-decoded=0'], '--max-decoded: "0" is no size. Write it as 64MiB, 500k or a number of bytes above zero.'],
-	])('%j', async (tokens, message) => {
-		await expect(parse(...tokens)).rejects.toThrow(message);
+	])('%j', (tokens, message) => {
+		expect(() => parse(...tokens)).toThrow(message);
 	});
 
-	it('never throws, whatever is typed', async () => {
+	it('never throws, whatever is typed', () => {
 		const token = fc.oneof(fc.string(), fc.constantFrom('-', '--', '-n', '--context', '-o=', '--no-color', '--=', '-=', '--__proto__', '--constructor=1'));
-		const property = fc.asyncProperty(fc.array(token), async tokens => {
-			expect(await parseFlags(tokens, known, 'See help.')).toHaveProperty('ok');
+		const property = fc.property(fc.array(token), tokens => {
+			expect(parseFlags(tokens, known, 'See help.')).toHaveProperty('ok');
 		});
-		await fc.assert(property, {numRuns: 200});
+		fc.assert(property, {numRuns: 200});
 	});
 });
 
@@ -135,6 +134,7 @@ describe('the command in a line', () => {
 		[['-o', 'json', 'list'], 'list', ['-o', 'json']],
 		[['--check', 'list'], 'list', ['--check']],
 		[['--to', '3', 'history', 'api'], 'history', ['--to', '3', 'api']],
+		[['-An', 'shop', 'list'], 'list', ['-An', 'shop']],
 		[['--demo'], null, ['--demo']],
 		[['--', 'list'], null, ['--', 'list']],
 		[[], null, []],

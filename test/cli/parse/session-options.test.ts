@@ -3,8 +3,8 @@ import {globalFlags} from '../../../source/cli/parse/global-flags.ts';
 import {parseFlags} from '../../../source/cli/parse/parse-flags.ts';
 import {sessionOptions} from '../../../source/cli/parse/session-options.ts';
 
-const optionsOf = async (...tokens: string[]) => {
-	const parsed = await parseFlags(tokens, globalFlags, '');
+const optionsOf = (...tokens: string[]) => {
+	const parsed = parseFlags(tokens, globalFlags, '');
 
 	if (!parsed.ok) {
 		throw new Error(parsed.problem.message);
@@ -14,19 +14,21 @@ const optionsOf = async (...tokens: string[]) => {
 };
 
 describe('what a session is made from', () => {
-	it('has defaults', async () => {
-		expect(await optionsOf()).toEqual({
+	it('has defaults', () => {
+		expect(optionsOf()).toEqual({
 			ok: true,
 			value: {
 				demo: false,
 				from: null,
 				kubeconfig: null,
 				context: null,
+				asUser: null,
+				asGroups: [],
 				namespace: null,
 				allNamespaces: false,
 				driver: null,
 				readOnly: false,
-				requestTimeout: 10_000,
+				requestTimeout: 60_000,
 				config: null,
 				trace: null,
 				helm: null,
@@ -42,6 +44,11 @@ describe('what a session is made from', () => {
 	it.each([
 		['--kubeconfig=k', {kubeconfig: 'k'}],
 		['--context=c', {context: 'c'}],
+		['--kube-context=c', {context: 'c'}],
+		['--kube-context a --context b --kube-context c', {context: 'c'}],
+		['--as jane --as-group dev --as-group=ops', {asUser: 'jane', asGroups: ['dev', 'ops']}],
+		['--kube-as-user jane --kube-as-group dev --as-group ops', {asUser: 'jane', asGroups: ['dev', 'ops']}],
+		['--request-timeout 0', {requestTimeout: 0}],
 		['-n=x', {namespace: 'x'}],
 		['-A', {allNamespaces: true}],
 		['--driver=secrets', {driver: 'secrets'}],
@@ -54,15 +61,16 @@ describe('what a session is made from', () => {
 		['--max-decoded=1k', {maxDecodedBytes: 1000}],
 		['--demo', {demo: true}],
 		['--from=-', {from: '-'}],
-	])('takes %s', async (token, value) => {
-		expect(await optionsOf(token)).toMatchObject({ok: true, value});
+	])('takes %s', (token, value) => {
+		expect(optionsOf(...token.split(' '))).toMatchObject({ok: true, value});
 	});
 
 	it.each([
 		[['--demo', '--from=x'], '--demo and --from name different places to look at.'],
 		[['--from=x', '--context=c'], '--from and --context or --kubeconfig name different places to look at.'],
+		[['--demo', '--as=jane'], '--as and --as-group cannot be used with --demo.'],
 		[['-n', 'x', '-A'], '--namespace and --all-namespaces contradict each other.'],
-	])('refuses %j', async (tokens, message) => {
-		expect(await optionsOf(...tokens)).toMatchObject({ok: false, problem: {code: 'usage', message}});
+	])('refuses %j', (tokens, message) => {
+		expect(optionsOf(...tokens)).toMatchObject({ok: false, problem: {code: 'usage', message}});
 	});
 });
