@@ -1,16 +1,18 @@
 /** The world of a cluster, with every adapter that it needs: a start that looks at a cluster loads them as one piece. */
 import {createKubernetesCluster} from './adapters/kubernetes/cluster.ts';
 import {connect} from './adapters/kubernetes/connection.ts';
-import {heldToConfig} from './adapters/kubernetes/held-to-config.ts';
+import {createHelmKubeconfig} from './adapters/kubernetes/helm-kubeconfig.ts';
 import {createKubernetesLedgerStore} from './adapters/kubernetes/ledger-store.ts';
 import {createKinds} from './adapters/kubernetes/kinds.ts';
 import {createKubernetesLedgerWriter} from './adapters/kubernetes/ledger-writer.ts';
+import {embedAuthority} from './adapters/kubernetes/login.ts';
 import {createKubernetesObjectWriter} from './adapters/kubernetes/object-writer.ts';
 import {resolvePlace} from './adapters/kubernetes/place.ts';
 import {lazyHelm} from './adapters/node/lazy-helm.ts';
 import type {Base} from './composition-local.ts';
 import type {World} from './composition-world.ts';
 import {ok, type Result} from './core/problem/problem.ts';
+import type {TerminalSharing} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 
 /** What `--driver` means, as of a cluster: the worlds of files ask it in the seldom case that it is given. */
@@ -19,18 +21,29 @@ export {resolveDriver} from './adapters/kubernetes/driver.ts';
 /**
 The world of a cluster: what the kubeconfig and the options say, with nothing asked yet. Helm's adapter is loaded when Helm is first needed.
 
-Problems: `driver-unsupported`, `kubeconfig-invalid`.
+Problems: `driver-unsupported`, `kubeconfig-invalid`, and those of a credential plugin.
 */
-export const clusterWorld = (options: SessionOptions, {clock, files, redactor, trace}: Base): Result<World> => {
+export const clusterWorld = async (options: SessionOptions, {clock, files, redactor, trace}: Base): Promise<Result<World>> => {
 	const {environment, requestTimeout} = options;
 	const place = resolvePlace(options, environment);
 	if (!place.ok) {
 		return place;
 	}
 
-	const {context, server, namespace, allNamespaces, driver, access, helm: pin} = place.value;
+	const {context, server, namespace, allNamespaces, driver, helm: pin} = place.value;
+	const access = embedAuthority(place.value.access);
+	if (!access.ok) {
+		return access;
+	}
+
+	const terminal: TerminalSharing = {borrow: null};
 	const connection = connect({
-		access,
+		access: access.value,
+		reloadAccess() {
+			const latest = resolvePlace({...options, context}, environment);
+			return latest.ok ? embedAuthority(latest.value.access) : latest;
+		},
+		terminal,
 		requestTimeout,
 		environment,
 		onExchange: trace === null
@@ -42,6 +55,13 @@ export const clusterWorld = (options: SessionOptions, {clock, files, redactor, t
 	});
 	if (!connection.ok) {
 		return connection;
+	}
+
+	// A plugin may prompt, so it runs before the UI or a progress line takes the terminal.
+	const {login} = connection.value;
+	const credential = access.value.user.exec === null ? undefined : await login.current().source?.get(new AbortController().signal);
+	if (credential?.ok === false) {
+		return credential;
 	}
 
 	const store = createKubernetesLedgerStore(connection.value, {driver, namespace});
@@ -60,13 +80,15 @@ export const clusterWorld = (options: SessionOptions, {clock, files, redactor, t
 		store,
 		writer: createKubernetesLedgerWriter(connection.value, store),
 		objects: createKubernetesObjectWriter(connection.value, kinds),
-		cluster: heldToConfig(createKubernetesCluster(connection.value, place.value, kinds), () => resolvePlace({...options, context}, environment)),
+		cluster: createKubernetesCluster(connection.value, place.value, kinds),
+		terminal,
 		helm: lazyHelm(async () => {
 			const [{createHelmRunner}, {helmOutputFolder}] = await Promise.all([import('./adapters/helm/helm-runner.ts'), import('./adapters/node/state-folder.ts')]);
 			return createHelmRunner({
 				helm: options.helm,
 				environment,
 				helmEnvironment: pin.environment,
+				kubeconfig: async signal => createHelmKubeconfig(login.current(), context, environment, signal),
 				outputFolder: helmOutputFolder(environment),
 				redact: redactor.text,
 			});

@@ -19,11 +19,13 @@ const traced = async (base: Base, options: SessionOptions): Promise<Result<Base>
 };
 
 /** How another run of helm-triage is told to look at the same place. */
-const ownFlags = ({demo, from, kubeconfig, driver}: SessionOptions, {context}: Session['place']): readonly string[] => [
+const ownFlags = ({demo, from, kubeconfig, driver, asUser = null, asGroups = []}: SessionOptions, {context}: Session['place']): readonly string[] => [
 	...demo ? ['--demo'] : [],
 	...from === null ? [] : [`--from=${from}`],
 	...demo || from !== null || context === null ? [] : [`--context=${context}`],
 	...kubeconfig === null ? [] : [`--kubeconfig=${kubeconfig}`],
+	...asUser === null ? [] : [`--as=${asUser}`],
+	...asGroups.map(group => `--as-group=${group}`),
 	...driver === null ? [] : [`--driver=${driver}`],
 ];
 
@@ -76,7 +78,7 @@ const worldOf = async (options: SessionOptions, base: Base): Promise<Result<Worl
 /**
 Makes the session that the options ask for: the demo, a folder or file, or the cluster.
 
-Problems: `usage` (options that exclude each other, a trace that cannot be written), `config-invalid`, `driver-unsupported`, `not-found` and `input-unreadable` (`--from`), `kubeconfig-invalid`. Nothing is asked of a cluster yet.
+Problems: `usage` (options that exclude each other, a trace that cannot be written), `config-invalid`, `driver-unsupported`, `not-found` and `input-unreadable` (`--from`), `kubeconfig-invalid`, and those of a credential plugin. Nothing is asked of a cluster yet.
 */
 export const compose = async (options: SessionOptions): Promise<Result<Session>> => {
 	if (options.demo && options.from !== null) {

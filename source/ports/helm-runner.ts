@@ -11,6 +11,13 @@ export type HelmExit = {
 	readonly outputFile: string | null;
 };
 
+/** A self-contained kubeconfig for one Helm run. */
+export type HelmKubeconfig = {
+	readonly text: string;
+	/** Receives the file's final text if Helm changed it. */
+	readonly onRewritten?: (text: string) => void;
+};
+
 /** Running Helm. In a demo the runner walks the transition table of `core/ledger` on the cluster in memory. */
 export type HelmRunner = {
 	/** Finds Helm and its version without touching a cluster. Problems: `helm-missing`, `helm-unsupported` (unreadable version). */

@@ -26,6 +26,12 @@ export type Place = {
 	readonly helmFlags: readonly string[];
 };
 
+/** Lets a credential plugin prompt while the UI is open. */
+export type TerminalSharing = {
+	/** Set by the UI while it owns the terminal: hands the terminal over until `login` settles. */
+	borrow: (<T>(login: () => Promise<T>) => Promise<T>) | null;
+};
+
 /** One run of the program in one world: what use cases get. */
 export type Session = {
 	readonly world: 'cluster' | 'folder' | 'demo';
@@ -38,6 +44,8 @@ export type Session = {
 	readonly objects: ObjectWriter | null;
 	readonly cluster: Cluster | null;
 	readonly helm: HelmRunner | null;
+	/** Absent where no login can be needed. */
+	readonly terminal?: TerminalSharing;
 	readonly clock: Clock;
 	readonly files: FileSystem;
 	readonly redactor: Redactor;

@@ -1,12 +1,14 @@
+import {rm} from 'node:fs/promises';
 import {execa} from 'execa';
 import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {HelmFound} from '../../core/helm/found.ts';
-import type {HelmExit, HelmRunner} from '../../ports/helm-runner.ts';
+import type {HelmExit, HelmKubeconfig, HelmRunner} from '../../ports/helm-runner.ts';
 import {followLines} from './follow.ts';
 import {interrupt, patience} from './interrupt.ts';
 import {locateHelm, type Located} from './locate.ts';
 import {nameForWriter, openOutput, replaceByRedacted, runningOutputs, sweepOutputs, type OutputFile} from './output-file.ts';
+import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import {isSupported, parseVersion} from './version.ts';
 
 /** What a runner of the real Helm needs to know. */
@@ -15,8 +17,10 @@ export type HelmRunnerOptions = {
 	readonly helm: string | null;
 	/** The environment that we run in: PATH, and HELM_BIN when we are a plugin. */
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	/** The whole environment for Helm, with what chooses a cluster taken out of it: the plan's command names that by flags. */
+	/** The whole environment for Helm, with what chooses a cluster taken out of it. */
 	readonly helmEnvironment: Readonly<Record<string, string>>;
+	/** The connection that the session reads from. Helm gets this and no other. */
+	readonly kubeconfig: (signal: AbortSignal) => Promise<Result<HelmKubeconfig>>;
 	/** Where Helm's output is kept, one file a run. */
 	readonly outputFolder: string;
 	/** Takes secrets out of the output when Helm has ended. */
@@ -63,7 +67,7 @@ const askVersion = async ({file, shown}: Located, options: HelmRunnerOptions, si
 	}
 
 	const version = answer.failed ? null : parseVersion(answer.stdout);
-	return version === null ? fail('helm-unsupported', `${shown} ${whyNoVersion(answer)} when asked for its version.`, 'Name another Helm with --helm PATH: 3.18 or newer, 4.1 or newer.') : ok({path: shown, ...version, supported: isSupported(version)});
+	return version === null ? fail('helm-unsupported', `${shown} ${whyNoVersion(answer)} when asked for its version.`, 'Name another Helm with --helm PATH: Helm 3.14 or newer, or Helm 4.') : ok({path: shown, ...version, supported: isSupported(version)});
 };
 
 /** Opens the output file, as a Problem where that fails: Helm is not started without one. */
@@ -76,22 +80,33 @@ const open = async (folder: string): Promise<Result<OutputFile>> => {
 };
 
 async function * runHelm({file, shown}: Located, arguments_: readonly string[], options: HelmRunnerOptions, signal: AbortSignal): AsyncGenerator<string, Result<HelmExit>, void> {
+	const connection = await options.kubeconfig(signal);
+	if (!connection.ok) {
+		return connection;
+	}
+
 	const output = await open(options.outputFolder);
 	if (!output.ok) {
 		return output;
 	}
 
 	const {handle} = output.value;
+	const written = await writePrivateKubeconfig(output.value.file, connection.value);
+	if (!written.ok) {
+		await handle.close();
+		await rm(output.value.file, {force: true});
+		return written;
+	}
+
+	const kubeconfig = written.value;
 	// The descriptor itself, twice: through a pipe Helm would die with us. execa's types know descriptors up to 9 alone.
 	const descriptor = handle.fd as 3;
-	const child = execa(file, arguments_, {
+	const child = execa(file, withKubeconfig(arguments_, kubeconfig.file), {
 		detached: true,
 		cleanup: false,
-		stdin: 'ignore',
-		stdout: descriptor,
-		stderr: descriptor,
+		stdio: ['ignore', descriptor, descriptor, kubeconfig.lease ?? 'ignore'],
 		buffer: false,
-		env: environmentOf(options.helmEnvironment),
+		env: {...environmentOf(options.helmEnvironment), KUBECONFIG: kubeconfig.file},
 		extendEnv: false,
 		reject: false,
 	});
@@ -120,6 +135,7 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 		}
 
 		const result = await settled;
+		await kubeconfig.remove();
 		if (result.exitCode === undefined && result.signal === undefined) {
 			await replaceByRedacted(raw, options.redact);
 			return fail('helm-missing', `${shown} could not be started: ${result.code ?? 'no reason given'}.`, 'Name another Helm with --helm PATH.');
@@ -136,6 +152,7 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 		signal.removeEventListener('abort', stop);
 		// Whoever stops reading leaves Helm running: to interrupt it is a decision of its own.
 		child.nodeChildProcess.unref();
+		kubeconfig.lease?.destroy();
 		await handle.close();
 	}
 }
@@ -154,6 +171,7 @@ export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 			}
 
 			await sweepOutputs(options.outputFolder, options.redact).catch(() => undefined);
+			await sweepKubeconfigs(options.outputFolder).catch(() => undefined);
 			const located = locateHelm(options.helm, options.environment);
 			found = located.ok ? await askVersion(located.value, options, signal) : located;
 			return found;

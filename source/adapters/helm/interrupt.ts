@@ -6,7 +6,8 @@ export const patience = 10_000;
 /** Signals a process and those that it started; one that has ended already is fine. */
 const signalGroup = (pid: number, signal: NodeJS.Signals): void => {
 	try {
-		process.kill(-pid, signal);
+		// Windows has no process groups, and any signal terminates the process at once.
+		process.kill(process.platform === 'win32' ? pid : -pid, signal);
 	} catch {
 		// It has ended.
 	}

@@ -1,5 +1,6 @@
 import {accessSync, constants, statSync} from 'node:fs';
 import path from 'node:path';
+import process from 'node:process';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -21,21 +22,23 @@ const isExecutable = (file: string): boolean => {
 	}
 };
 
-const onPath = (name: string, environment: Environment): string | null => (environment['PATH'] ?? '')
+const candidates = (file: string, platform: NodeJS.Platform): string[] => platform === 'win32' ? [`${file}.exe`, file] : [file];
+
+const onPath = (name: string, environment: Environment, platform: NodeJS.Platform): string | null => (environment['PATH'] ?? environment['Path'] ?? '')
 	.split(path.delimiter)
 	.filter(folder => folder !== '')
-	.map(folder => path.resolve(folder, name))
+	.flatMap(folder => candidates(path.resolve(folder, name), platform))
 	.find(file => isExecutable(file)) ?? null;
 
 /** A word without a slash is looked up in PATH, as a shell does; anything else is a file, relative to where we stand. */
-const resolved = (name: string, environment: Environment): Located | null => {
+const resolved = (name: string, environment: Environment, platform: NodeJS.Platform): Located | null => {
 	if (!name.includes('/') && !name.includes(path.sep)) {
-		const file = onPath(name, environment);
+		const file = onPath(name, environment, platform);
 		return file === null ? null : {file, shown: name};
 	}
 
-	const file = path.resolve(name);
-	return isExecutable(file) ? {file, shown: file} : null;
+	const file = candidates(path.resolve(name), platform).find(candidate => isExecutable(candidate));
+	return file === undefined ? null : {file, shown: file};
 };
 
 /**
@@ -43,17 +46,17 @@ Finds Helm: what `--helm` names, else `HELM_BIN` (Helm sets it for a plugin to i
 
 Problem `helm-missing`. A `--helm` that leads nowhere is one too: another Helm than the one that was asked for must not act.
 */
-export const locateHelm = (flag: string | null, environment: Environment): Result<Located> => {
+export const locateHelm = (flag: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): Result<Located> => {
 	if (flag !== null) {
-		const named = resolved(flag, environment);
+		const named = resolved(flag, environment, platform);
 		return named === null
 			? fail('helm-missing', `--helm names ${flag}, which is no program that can be run.`, 'Give the path of a Helm binary, or leave --helm out to take the one in PATH.')
 			: ok(named);
 	}
 
 	const plugin = environment['HELM_BIN'] ?? '';
-	const found = (plugin === '' ? null : resolved(plugin, environment)) ?? resolved('helm', environment);
+	const found = (plugin === '' ? null : resolved(plugin, environment, platform)) ?? resolved('helm', environment, platform);
 	return found === null
-		? fail('helm-missing', 'No Helm was found in PATH.', 'Install Helm 3.18 or newer or 4.1 or newer, or name one with --helm PATH. Reading and judging work without it.')
+		? fail('helm-missing', 'No Helm was found in PATH.', 'Install Helm 3.14 or newer, or Helm 4, or name one with --helm PATH. Reading and judging work without it.')
 		: ok(found);
 };

@@ -76,6 +76,12 @@ const faultOf = ({user, cluster}: {readonly user: KubeconfigUser; readonly clust
 	return user.exec !== null && user.authProvider !== null ? 'a credential plugin (exec) and an auth-provider are both given' : null;
 };
 
+/** Rejects settings that contradict each other. `subject` starts the message. */
+export const validateAccess = (access: Access, subject: string): Result<Access> => {
+	const fault = faultOf(access);
+	return fault === null ? ok(access) : fail('kubeconfig-invalid', `${subject} cannot be used: ${fault}.`, 'Correct the kubeconfig, --as and --as-group, or the HELM_KUBE… variables; Helm and kubectl refuse this too.');
+};
+
 const someOf = (names: Iterable<string>): string => {
 	const all = [...names].toSorted();
 	return all.length === 0 ? 'It has no contexts.' : `It has ${all.slice(0, 12).join(', ')}${all.length > 12 ? `, and ${all.length - 12} more` : ''}.`;
@@ -102,10 +108,6 @@ export const resolveAccess = (config: Kubeconfig, contextName: string | null, ov
 	const context = contextName === null ? null : config.contexts.get(contextName)!;
 	const {cluster: clusterName, user: username} = context ?? {cluster: null, user: null};
 	const baseUser = username === null ? undefined : config.users.get(username);
-	if (username !== null && baseUser === undefined && overrides.token === null) {
-		return fail('kubeconfig-invalid', `Context ${contextName} names the user "${username}", which no kubeconfig defines.`, 'Correct the kubeconfig, or add the file that has the user to KUBECONFIG.');
-	}
-
 	const baseCluster = clusterName === null ? undefined : config.clusters.get(clusterName);
 	const cluster = overriddenCluster(baseCluster ?? noCluster, overrides);
 	const wherein = contextName === null ? 'The connection' : `Context ${contextName}`;
@@ -120,14 +122,10 @@ export const resolveAccess = (config: Kubeconfig, contextName: string | null, ov
 		return server;
 	}
 
-	const user = overriddenUser(baseUser ?? noUser, overrides);
-	const fault = faultOf({user, cluster});
-	return fault === null
-		? ok({
-			server: server.value,
-			cluster,
-			user,
-			username,
-		})
-		: fail('kubeconfig-invalid', `${wherein} cannot be used: ${fault}.`, 'Correct the kubeconfig or the HELM_KUBE… variables; Helm and kubectl refuse this too.');
+	// Plain HTTP, as with `kubectl proxy`, carries no credentials and needs no user.
+	if (username !== null && baseUser === undefined && overrides.token === null && server.value.startsWith('https:')) {
+		return fail('kubeconfig-invalid', `Context ${contextName} names the user "${username}", which no kubeconfig defines.`, 'Correct the kubeconfig, or add the file that has the user to KUBECONFIG.');
+	}
+
+	return validateAccess({server: server.value, cluster, user: overriddenUser(baseUser ?? noUser, overrides), username}, wherein);
 };

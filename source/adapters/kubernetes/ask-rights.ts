@@ -1,10 +1,11 @@
+import type {V1SelfSubjectAccessReviewSpec, V1SelfSubjectRulesReviewSpec} from '@kubernetes/client-node';
+import type {LimitFunction} from 'p-limit';
 import {objectsAt, textListAt} from '../../core/health/read.ts';
 import {isApiObject, objectAt, type ApiObject} from '../../core/object/api-value.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Cluster, RightQuestion} from '../../ports/cluster.ts';
 import type {Connection} from './connection.ts';
 import {jsonIn} from './get-json.ts';
-import type {Limit} from './limit.ts';
 import type {Asked} from './refusal.ts';
 
 type Kind = 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews';
@@ -21,7 +22,7 @@ const asked: Asked = {
 };
 
 /** What a review answers, in its status. */
-const review = async (connection: Connection, kind: Kind, spec: ApiObject, signal: AbortSignal): Promise<Result<ApiObject>> => {
+const review = async (connection: Connection, kind: Kind, spec: V1SelfSubjectAccessReviewSpec | V1SelfSubjectRulesReviewSpec, signal: AbortSignal): Promise<Result<ApiObject>> => {
 	const type = kind === 'selfsubjectrulesreviews' ? 'SelfSubjectRulesReview' : 'SelfSubjectAccessReview';
 	const answered = await connection.review(kind, JSON.stringify({apiVersion: 'authorization.k8s.io/v1', kind: type, spec}), signal);
 	if (!answered.ok) {
@@ -66,7 +67,7 @@ Asks the API server what the person may do: the rules of each namespace in one r
 
 Rules of a namespace say nothing of cluster-scoped resources, and an authoriser behind a webhook does not list its own (`incomplete`); then each question is asked by itself, forty at most. Reviews are answered for everybody who is signed in (`system:basic-user`). Problems: those of a connection, `forbidden` and `server-error` where not even that is answered.
 */
-export const askRights = async (connection: Connection, limit: Limit, questions: readonly RightQuestion[], signal: AbortSignal): ReturnType<Cluster['may']> => {
+export const askRights = async (connection: Connection, limit: LimitFunction, questions: readonly RightQuestion[], signal: AbortSignal): ReturnType<Cluster['may']> => {
 	const namespaces = new Set(questions.map(({namespace}) => namespace).filter(namespace => namespace !== null)).values().toArray();
 	const reviews = new Map(await Promise.all(namespaces.map(async namespace => [namespace, await limit(async () => rulesIn(connection, namespace, signal))] as const)));
 	const byRules = questions.map(question => {

@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import {liveObjectOf, type LiveObject} from '../../core/object/live-object.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Cluster} from '../../ports/cluster.ts';
@@ -5,7 +6,6 @@ import type {Connection} from './connection.ts';
 import {dryRunApply} from './dry-run.ts';
 import {getJson} from './get-json.ts';
 import {createKinds, type Kinds} from './kinds.ts';
-import {createLimit} from './limit.ts';
 import {listObjects} from './list-objects.ts';
 import {isPathSegment} from './path-segment.ts';
 import type {KubernetesPlace} from './place.ts';
@@ -16,7 +16,7 @@ import type {Asked} from './refusal.ts';
 import {askedAbout, objectPath, type Resource} from './resource.ts';
 import {whoAmI} from './who-am-i.ts';
 
-const accept = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1';
+const accept = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /** Requests about objects at the same time. The pool has two sockets more, for the lists of records beside them; one that waits for a socket would count as silent. */
 const atOnce = 10;
@@ -38,10 +38,16 @@ The cluster beyond Helm's records, read through the session's connection.
 `discover` asks the server every time; everything else finds its kinds in the last discovery and asks anew for a kind that is not in it. A kind that no group serves has no objects, unless its group does not answer, which is a `server-error`. The kinds may be shared with what writes objects.
 */
 export const createKubernetesCluster = (connection: Connection, place: Pick<KubernetesPlace, 'context' | 'server' | 'namespace'>, kinds: Kinds = createKinds(connection)): Cluster => {
-	const limit = createLimit(atOnce);
+	const limit = pLimit(atOnce);
 
 	return {
 		async identity(signal) {
+			// Every plan starts and is verified here. Its printed commands name the context, which must still mean this cluster.
+			const reloaded = connection.login.reload();
+			if (!reloaded.ok) {
+				return reloaded;
+			}
+
 			const {context, server, namespace} = place;
 			const system = await lookAt(connection, '/api/v1/namespaces/kube-system', {
 				verb: 'get',

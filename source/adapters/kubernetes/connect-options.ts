@@ -1,3 +1,5 @@
+import type {Result} from '../../core/problem/problem.ts';
+import type {TerminalSharing} from '../../ports/session.ts';
 import type {Access} from './access.ts';
 
 /** One request and its answer as a trace records it: never a header, a body or a token. */
@@ -13,7 +15,10 @@ export type Traced = {
 
 export type ConnectOptions = {
 	readonly access: Access;
-	/** Milliseconds without a byte after which a request is given up. */
+	/** Resolves the same context again, to pick up renewed credentials. */
+	readonly reloadAccess?: () => Result<Access>;
+	readonly terminal?: TerminalSharing;
+	/** Milliseconds without a byte after which a request is given up; 0 means no limit. */
 	readonly requestTimeout: number;
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	/** Called after every exchange; null for no trace. */

@@ -1,9 +1,9 @@
 import {setTimeout as wait} from 'node:timers/promises';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Answer} from './answer.ts';
-import {credentialSource} from './credential-source.ts';
 import type {ConnectOptions} from './connect-options.ts';
 import type {Exchanged} from './exchange.ts';
+import {createLogin, type Login} from './login.ts';
 import {exchangeProblem, type Destination} from './network-problem.ts';
 import {chooseProxy} from './proxy.ts';
 import {retryDelay, writeDelay} from './retry.ts';
@@ -13,6 +13,7 @@ import {createSender, type Asking} from './sender.ts';
 /** The one way to a cluster's API server. */
 export type Connection = {
 	readonly server: string;
+	readonly login: Login;
 	/**
 	Reads a path of the API, packed where the server packs. Busy answers are tried again a few times, and a refused credential once with a fresh one.
 
@@ -67,6 +68,25 @@ const answerOf = ({status, headers, body}: Exchanged & {readonly ok: true}): Ans
 	};
 };
 
+const maxRedirects = 10;
+
+/** The path to repeat a redirected request at; null if it must not be followed. Credentials never leave the server's origin. */
+const redirectPath = (exchanged: Exchanged, method: Asking['method'], from: URL): string | null => {
+	if (!exchanged.ok || exchanged.headers.location === undefined) {
+		return null;
+	}
+
+	const to = URL.parse(exchanged.headers.location, from.href);
+	// A redirect that dropped `dryRun=All` from the query would turn a dry run into a write.
+	const isSafe = method === 'GET' ? [301, 302, 303, 307, 308].includes(exchanged.status) : [307, 308].includes(exchanged.status) && to?.search === from.search;
+	return isSafe && to?.origin === from.origin ? `${to.pathname}${to.search}` : null;
+};
+
+/** A gateway rejects an expired client certificate during the TLS handshake, where the API server would answer 401. */
+const isCredentialRejected = (exchanged: Exchanged): boolean => exchanged.ok
+	? exchanged.status === 401
+	: exchanged.why === 'network' && /alert (?:bad certificate|certificate|unknown ca)/v.test(exchanged.error.message);
+
 /**
 Makes the connection of a session: one `KubeConfig`, one agent whose sockets stay open, one time limit. Nothing is sent yet.
 
@@ -79,27 +99,35 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		return proxy;
 	}
 
-	const source = credentialSource(access, environment);
-	if (!source.ok) {
-		return source;
+	const login = createLogin(options);
+	if (!login.ok) {
+		return login;
 	}
 
+	const server = new URL(access.server);
 	const destination: Destination = {server: access.server, proxy: withoutCredentials(proxy.value), idle: requestTimeout};
-	const sender = createSender(options, createRoute(new URL(access.server), proxy.value, requestTimeout), proxy.value, source.value);
+	const sender = createSender(options, createRoute(server, proxy.value, requestTimeout, access.cluster.tlsServerName), proxy.value);
 	const sleep = options.sleep ?? realSleep;
 	const ask = async (asking: Asking): Promise<Result<Answer>> => {
 		let renewed = false;
+		let redirects = 0;
+		let path = `${server.pathname.replace(/\/$/v, '')}${asking.path}`;
 		for (let attempt = 1; ; attempt += 1) {
-			const sent = await sender.send(asking);
+			const state = login.value.current();
+			const sent = await sender.send({...asking, path}, state);
 			if (!sent.ok) {
 				return sent;
 			}
 
 			const exchanged = sent.value;
-			const delay = isWrite(asking) ? writeDelay(exchanged, attempt) : retryDelay(exchanged, attempt);
-			if (delay !== null) {
+			const delay = isWrite(asking) ? writeDelay(exchanged, attempt - redirects) : retryDelay(exchanged, attempt - redirects);
+			const redirect = redirectPath(exchanged, asking.method, new URL(`${server.origin}${path}`));
+			if (redirect !== null && redirects < maxRedirects) {
+				path = redirect;
+				redirects += 1;
+			} else if (delay !== null) {
 				await sleep(delay, asking.signal);
-			} else if (exchanged.ok && exchanged.status === 401 && !renewed && source.value?.renew() === true) {
+			} else if (isCredentialRejected(exchanged) && !renewed && login.value.renew(state)) {
 				renewed = true;
 			} else if (!sender.trustMachine(exchanged)) {
 				return exchanged.ok ? ok(answerOf(exchanged)) : {ok: false, problem: exchangeProblem(exchanged, destination)};
@@ -109,6 +137,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 
 	return ok({
 		server: access.server,
+		login: login.value,
 		get: async (path, accept, signal, onHeaders) => ask({
 			method: 'GET',
 			path,

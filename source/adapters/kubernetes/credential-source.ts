@@ -1,10 +1,14 @@
 import {readFileSync} from 'node:fs';
+import process from 'node:process';
+import {isatty} from 'node:tty';
 import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Access} from './access.ts';
-import {askExecPlugin, pluginTimeLimit} from './exec-plugin.ts';
+import type {ConnectOptions} from './connect-options.ts';
+import {askExecPlugin} from './exec-plugin.ts';
 import type {Credential} from './exec-credential.ts';
 import {keepCredential} from './kept-credential.ts';
+import type {ExecPlugin} from './kubeconfig.ts';
 import {askOidc} from './oidc.ts';
 
 /** Where a user's changing credentials come from. */
@@ -12,6 +16,8 @@ export type CredentialSource = {
 	readonly get: (signal: AbortSignal) => Promise<Result<Credential>>;
 	/** After the server refused it; false when another reading would give the same. */
 	readonly renew: () => boolean;
+	/** Drops a credential that might not outlast a Helm run, while the user can still be prompted. */
+	readonly renewIfExpiring?: () => void;
 };
 
 /** A token file is read for every request: in a pod it is replaced while we run. When it cannot be read, the token beside it counts, as for client-go. */
@@ -46,12 +52,46 @@ const keptSource = (ask: (signal: AbortSignal) => Promise<Result<Credential>>): 
 	};
 };
 
+/** Requests queued behind a failed or cancelled login share its error for this long, instead of prompting one by one. */
+const failedLoginCooldownMs = 2000;
+const expiringWithinMs = 10 * 60_000;
+const recentLoginMs = 60_000;
+
+const writeStderr = (text: string): void => {
+	process.stderr.write(text);
+};
+
+const execSource = (access: Access, plugin: ExecPlugin, {environment, terminal}: ConnectOptions): CredentialSource => {
+	let last: {readonly result: Result<Credential>; readonly time: number} | null = null;
+	const source = keptSource(async signal => {
+		if (last?.result.ok === false && Date.now() - last.time < failedLoginCooldownMs) {
+			return last.result;
+		}
+
+		const borrow = terminal?.borrow ?? null;
+		// The UI covers the plugin's output when it resumes, so it needs a copy for the error message.
+		const stderr = borrow === null && isatty(2) ? 'inherit' : writeStderr;
+		const login = async (): Promise<Result<Credential>> => askExecPlugin(access, plugin, {environment, signal, terminal: {stdinIsTerminal: isatty(0), stderr}});
+		const result = await (borrow === null ? login() : borrow(login));
+		last = signal.aborted ? null : {result, time: Date.now()};
+		return result;
+	});
+	return {
+		...source,
+		renewIfExpiring() {
+			if (last?.result.ok === true && Date.now() - last.time > recentLoginMs && (last.result.value.expires ?? Infinity) - Date.now() < expiringWithinMs) {
+				source.renew();
+			}
+		},
+	};
+};
+
 /**
 The source of credentials that change while we run; null for users whose credentials stand in the kubeconfig, and for plain HTTP, over which client-go sends none.
 
 A token, password or client certificate in the kubeconfig goes before a plugin (`UpdateTransportConfig` of client-go's exec plugin).
 */
-export const credentialSource = (access: Access, environment: Readonly<Record<string, string | undefined>>): Result<CredentialSource | null> => {
+export const credentialSource = (access: Access, options: ConnectOptions): Result<CredentialSource | null> => {
 	const {user, server} = access;
 	if (server.startsWith('http:')) {
 		return ok(null);
@@ -67,7 +107,7 @@ export const credentialSource = (access: Access, environment: Readonly<Record<st
 
 	const {exec, authProvider} = user;
 	if (exec !== null && user.certFile === null && user.certData === null) {
-		return ok(keptSource(async signal => askExecPlugin(access, exec, {environment, timeLimit: pluginTimeLimit, signal})));
+		return ok(execSource(access, exec, options));
 	}
 
 	if (authProvider === null) {
@@ -75,7 +115,7 @@ export const credentialSource = (access: Access, environment: Readonly<Record<st
 	}
 
 	return authProvider.name === 'oidc'
-		? ok(keptSource(async signal => askOidc(access.username ?? '', authProvider, {environment, signal})))
+		? ok(keptSource(async signal => askOidc(access.username ?? '', authProvider, {environment: options.environment, signal})))
 		: fail(
 			'kubeconfig-invalid',
 			`User ${access.username ?? ''} signs in by the auth-provider "${authProvider.name}", which kubectl and Helm no longer have (removed in Kubernetes 1.26).`,

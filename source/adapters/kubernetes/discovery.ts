@@ -1,18 +1,15 @@
-import {ok, type Result} from '../../core/problem/problem.ts';
+import {objectsAt, textListAt} from '../../core/health/read.ts';
+import {isApiObject, objectAt, textAt, type ApiObject} from '../../core/object/api-value.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Discovery, ServedKind} from '../../ports/cluster.ts';
-import {
-	apiVersionOf,
-	discoveryAccept,
-	isAggregated,
-	readAggregated,
-} from './aggregated-discovery.ts';
 import type {Connection} from './connection.ts';
 import {getJson} from './get-json.ts';
 import type {Asked} from './refusal.ts';
 
-type Versions = {readonly versions?: readonly string[]};
-type Groups = {readonly groups?: ReadonlyArray<{readonly name?: string; readonly versions?: ReadonlyArray<{readonly version?: string}>}>};
-type Resources = {readonly resources?: ReadonlyArray<{readonly name?: string; readonly kind?: string; readonly namespaced?: boolean}>};
+type GroupVersion = {readonly apiVersion: string; readonly kinds: readonly ServedKind[]; readonly isStale: boolean};
+
+/** Asks for aggregated discovery (Kubernetes 1.26 and newer); older servers answer in the plain form. */
+const accept = [...['v2', 'v2beta1'].map(version => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`), 'application/json'].join(',');
 
 const asked: Asked = {
 	verb: 'get',
@@ -24,61 +21,66 @@ const asked: Asked = {
 
 const pathOf = (apiVersion: string): string => apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
 
-const kindsOf = (apiVersion: string, value: unknown): ServedKind[] => ((value as Resources).resources ?? [])
-	.filter(({name, kind}) => name !== undefined && kind !== undefined && !name.includes('/'))
-	.map(({name, kind, namespaced}) => ({
-		apiVersion,
-		kind: kind!,
-		plural: name!,
-		namespaced: namespaced === true,
-	}));
+const apiVersionOf = (group: ApiObject, version: ApiObject): string => [textAt(group, 'name'), textAt(version, 'version')].filter(Boolean).join('/');
 
-/** One request a group version, as before Kubernetes 1.26. A group that fails is named; the rest stands. */
-const discoverEach = async (connection: Connection, apiVersions: readonly string[], signal: AbortSignal): Promise<Result<Discovery>> => {
-	const results = await Promise.all(apiVersions.map(async apiVersion => ({apiVersion, result: await getJson(connection, {path: pathOf(apiVersion), accept: 'application/json', asked}, signal)})));
-	const stopped = results.find(({result}) => !result.ok && ['interrupted', 'unauthorized', 'unreachable'].includes(result.problem.code))?.result;
-	return stopped !== undefined && !stopped.ok
-		? stopped
-		: ok({
-			kinds: results.flatMap(({apiVersion, result}) => result.ok ? kindsOf(apiVersion, result.value.value) : []),
-			unanswered: results.filter(({result}) => !result.ok).map(({apiVersion}) => apiVersion),
-		});
+const isResource = ({kind, plural}: ServedKind): boolean => kind !== '' && plural !== '' && !plural.includes('/');
+
+/** Reads an APIGroupDiscoveryList. `Stale` marks an aggregated API that did not answer the API server. */
+const parseAggregated = (list: ApiObject): GroupVersion[] => objectsAt(list, 'items').flatMap(group => objectsAt(group, 'versions').map(version => {
+	const apiVersion = apiVersionOf(objectAt(group, 'metadata'), version);
+	const kinds = objectsAt(version, 'resources').map(resource => ({
+		apiVersion,
+		kind: textAt(objectAt(resource, 'responseKind'), 'kind') ?? '',
+		plural: textAt(resource, 'resource') ?? '',
+		namespaced: resource['scope'] === 'Namespaced',
+	}));
+	return {apiVersion, kinds: kinds.filter(kind => isResource(kind)), isStale: version['freshness'] === 'Stale'};
+}));
+
+/** Reads one APIResourceList. A group that fails has no kinds; only a failure of the whole connection is a problem. */
+const fetchGroupVersion = async (connection: Connection, apiVersion: string, signal: AbortSignal): Promise<Result<GroupVersion[]>> => {
+	const read = await getJson(connection, {path: pathOf(apiVersion), accept: 'application/json', asked}, signal);
+	if (!read.ok && ['interrupted', 'unauthorized', 'unreachable'].includes(read.problem.code)) {
+		return read;
+	}
+
+	const resources = read.ok && isApiObject(read.value.value) ? objectsAt(read.value.value, 'resources') : [];
+	const kinds = resources.map(resource => ({apiVersion, kind: textAt(resource, 'kind') ?? '', plural: textAt(resource, 'name') ?? '', namespaced: resource['namespaced'] === true}));
+	return ok([{apiVersion, kinds: kinds.filter(kind => isResource(kind)), isStale: false}]);
+};
+
+const combine = (results: ReadonlyArray<Result<GroupVersion[]>>): Result<GroupVersion[]> => results.find(result => !result.ok) ?? ok(results.flatMap(result => result.ok ? result.value : []));
+
+const fetchGroups = async (connection: Connection, path: string, signal: AbortSignal): Promise<Result<GroupVersion[]>> => {
+	const read = await getJson(connection, {path, accept, asked}, signal);
+	if (!read.ok) {
+		return read;
+	}
+
+	// The body decides the form, because a proxy may drop the parameters of the content type.
+	const body = isApiObject(read.value.value) ? read.value.value : {};
+	const aggregated = parseAggregated(body);
+	if (aggregated.length > 0) {
+		return ok(aggregated);
+	}
+
+	const apiVersions = [...textListAt(body, 'versions'), ...objectsAt(body, 'groups').flatMap(group => objectsAt(group, 'versions').map(version => apiVersionOf(group, version)))];
+	return apiVersions.length === 0
+		? fail('server-error', `API discovery at ${connection.server}${path} listed no APIs, so it is unknown which ones the cluster serves.`, 'Try again, and check any proxy in front of the API server with kubectl api-resources.')
+		: combine(await Promise.all(apiVersions.map(async apiVersion => fetchGroupVersion(connection, apiVersion, signal))));
 };
 
 /**
-What the API server serves now: asked from the server every time, never kept on disk.
+Asks the API server what it serves now. A group version that is stale, empty or unreadable is unanswered, never removed.
 
-Two requests where the server can do it in one form (from 1.26 on), else one for each group version. Problems: those of a connection, and `forbidden`.
+Problems: those of a connection, `forbidden`, and `server-error` for an empty list of groups.
 */
 export const discover = async (connection: Connection, signal: AbortSignal): Promise<Result<Discovery>> => {
-	const [core, named] = await Promise.all(['/api', '/apis'].map(async path => getJson(connection, {path, accept: discoveryAccept, asked}, signal)));
-	if (!core!.ok) {
-		return core!;
-	}
-
-	if (!named!.ok) {
-		return named!;
-	}
-
-	const found: Discovery[] = [];
-	const single: string[] = [];
-	for (const {answer: {contentType}, value} of [core!.value, named!.value]) {
-		if (isAggregated(contentType)) {
-			found.push(readAggregated(value));
-			continue;
-		}
-
-		single.push(
-			...((value as Versions).versions ?? []),
-			...((value as Groups).groups ?? []).flatMap(({name, versions}) => (versions ?? []).map(({version}) => apiVersionOf(name ?? '', version ?? ''))),
-		);
-	}
-
-	const each = await discoverEach(connection, single, signal);
-	return each.ok
+	const versions = combine(await Promise.all(['/api', '/apis'].map(async path => fetchGroups(connection, path, signal))));
+	return versions.ok
 		? ok({
-			kinds: [...found, each.value].flatMap(({kinds}) => kinds),
-			unanswered: [...found, each.value].flatMap(({unanswered}) => unanswered),
+			kinds: versions.value.flatMap(({kinds}) => kinds),
+			unanswered: versions.value.filter(({kinds, isStale}) => isStale || kinds.length === 0).map(({apiVersion}) => apiVersion),
 		})
-		: each;
+		: versions;
 };

@@ -15,7 +15,7 @@ export type Exchange = {
 	/** TLS options, credentials and, for SOCKS, the agent. */
 	readonly options: https.RequestOptions;
 	readonly body: string | null;
-	/** Milliseconds without a byte after which it is given up. */
+	/** Milliseconds without a byte after which it is given up; 0 means no limit. */
 	readonly idle: number;
 	readonly signal: AbortSignal;
 	/** Called when an answer of status 200 begins; null for nobody. */
@@ -33,6 +33,12 @@ export const maxAnswerBytes = 256 * 1024 * 1024;
 
 /** Bytes that are unpacked in one go: each piece is a trip to another thread and back, and a list of a fleet is megabytes. */
 const piece = 256 * 1024;
+
+/** Client-go's limit for opening a connection, which applies whatever the request timeout is. */
+const dialTimeoutMs = 30_000;
+
+/** About 25 days; Node fires a longer timer at once. */
+const maxTimerMs = (2 ** 31) - 1;
 
 const unpacked = (response: IncomingMessage): Readable => response.headers['content-encoding'] === 'gzip' ? response.pipe(zlib.createGunzip({chunkSize: piece})) : response;
 
@@ -110,7 +116,9 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 		return;
 	}
 
+	let dialTimer: NodeJS.Timeout | undefined;
 	const finish = (outcome: Exchanged): void => {
+		clearTimeout(dialTimer);
 		clearTimeout(timer);
 		signal.removeEventListener('abort', abort);
 		if (!outcome.ok) {
@@ -124,10 +132,12 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 		finish({ok: false, why: 'aborted'});
 	};
 
+	// Without a limit the timer still runs, since it keeps the process alive while a proxy tunnel opens.
 	const timer = setTimeout(() => {
 		finish({ok: false, why: 'idle'});
-	}, idle);
+	}, idle === 0 ? maxTimerMs : Math.min(idle, maxTimerMs));
 	const alive = (): void => {
+		clearTimeout(dialTimer);
 		timer.refresh();
 	};
 
@@ -146,6 +156,9 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 		const isSecuring = 'secureConnecting' in socket && socket.secureConnecting === true;
 		isKept = request.reusedSocket || (!socket.connecting && !isSecuring);
 		if (socket.connecting) {
+			dialTimer = setTimeout(() => {
+				request.destroy(Object.assign(new Error('connection timed out'), {code: 'ETIMEDOUT'}));
+			}, dialTimeoutMs).unref();
 			socket.once('connect', alive);
 		}
 

@@ -1,3 +1,4 @@
+import {readYaml} from '../../core/manifest/read-yaml.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 /** What a request proves itself with. */
@@ -19,11 +20,20 @@ Reads what a credential plugin printed (an `ExecCredential` with a status).
 Problem `unauthorized`, as the end of a sentence about the plugin, by the rules of client-go (`plugin/pkg/client/auth/exec/exec.go`): the version must be the configured one, and a token or a certificate with its key must be there.
 */
 export const readExecCredential = (output: string, apiVersion: string): Result<Credential> => {
+	if (output.trim() === '') {
+		return fail('unauthorized', 'it printed nothing');
+	}
+
 	let printed: Fields | null;
 	try {
 		printed = JSON.parse(output) as Fields | null;
 	} catch {
-		return fail('unauthorized', output.trim() === '' ? 'it printed nothing' : 'what it printed is no JSON');
+		const read = readYaml(output);
+		if (!read.ok) {
+			return fail('unauthorized', 'its output is neither JSON nor YAML');
+		}
+
+		printed = read.value as Fields | null;
 	}
 
 	if (printed?.['kind'] !== 'ExecCredential') {

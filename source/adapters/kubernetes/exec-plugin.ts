@@ -5,17 +5,14 @@ import {fail, type Result} from '../../core/problem/problem.ts';
 import type {Access} from './access.ts';
 import {readExecCredential, type Credential} from './exec-credential.ts';
 import type {ExecPlugin, KubeconfigCluster} from './kubeconfig.ts';
-import {runPlugin, type PluginRun} from './run-plugin.ts';
-
-/** Milliseconds that a credential plugin may take. It runs without a terminal, so it cannot be waiting for a person. */
-export const pluginTimeLimit = 30_000;
+import {runPlugin, type PluginRun, type PluginTerminal} from './run-plugin.ts';
 
 const apiVersions: ReadonlySet<string> = new Set(['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1']);
 
 const authorityData = (cluster: KubeconfigCluster): string | null => cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
 
 /** `KUBERNETES_EXEC_INFO`: always the version, and the cluster where the plugin asks for it (keys of `ExecCredential` of client-go 0.37.2). */
-const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Access): string => {
+const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Access, interactive: boolean): string => {
 	const authority = plugin.provideClusterInfo ? authorityData(cluster) : null;
 	return JSON.stringify({
 		kind: 'ExecCredential',
@@ -32,29 +29,22 @@ const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Acc
 					...cluster.execConfig !== null && {config: cluster.execConfig},
 				},
 			},
-			interactive: false,
+			interactive,
 		},
 	});
 };
 
-const lastLine = (stderr: string): string => stderr.trim().split('\n').at(-1)!.trim();
-
-const signIn = 'Sign in with kubectl once in this terminal (kubectl get namespaces), so that the plugin has a valid session, then try again.';
+const signIn = 'Follow the plugin\'s instructions to sign in, then try again.';
 
 /** Says in words why a run gave no credential. */
-const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly code: 0}>, command: string, plugin: ExecPlugin, timeLimit: number): ReturnType<typeof fail> => {
+const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly code: 0}>, command: string, plugin: ExecPlugin): ReturnType<typeof fail> => {
 	switch (run.end) {
 		case 'aborted': {
 			return fail('interrupted', `The credential plugin ${command} was stopped.`);
 		}
 
-		case 'timed-out': {
-			const said = lastLine(run.stderr);
-			return fail(
-				'timed-out',
-				`The credential plugin ${command} did not end within ${timeLimit / 1000} s and was stopped.${said === '' ? '' : ` Its last words: ${said}`}`,
-				`It may be waiting for a sign-in. ${signIn}`,
-			);
+		case 'too-much-output': {
+			return fail('unauthorized', `The credential plugin ${command} printed more than 4 MiB and was stopped.`, 'Check the exec command in the kubeconfig.');
 		}
 
 		case 'not-started': {
@@ -66,7 +56,7 @@ const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly
 		}
 
 		case 'exited': {
-			const said = lastLine(run.stderr);
+			const said = run.stderr.trim();
 			return fail('unauthorized', `The credential plugin ${command} failed (${run.code === null ? `ended by ${run.signal}` : `exit code ${run.code}`})${said === '' ? '.' : `: ${said}`}`, signIn);
 		}
 	}
@@ -75,11 +65,11 @@ const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly
 /**
 Asks the kubeconfig's credential plugin for a credential, by the protocol of `client.authentication.k8s.io`.
 
-The plugin gets the kubeconfig's variables and `KUBERNETES_EXEC_INFO`, no standard input (`interactive` is false), and `timeLimit` milliseconds. Problems: `kubeconfig-invalid` (no such program, an unknown version, or one that insists on a terminal), `unauthorized` (it failed or printed no credential), `timed-out`, `interrupted`.
+The plugin gets the kubeconfig's variables and `KUBERNETES_EXEC_INFO`, and our standard input if that is a terminal and `interactiveMode` allows it. Problems: `kubeconfig-invalid` (no such program, an unknown version, or one that needs a terminal and has none), `unauthorized` (it failed or printed no credential), `interrupted`.
 */
-export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environment, timeLimit, signal}: {
+export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environment, terminal, signal}: {
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	readonly timeLimit: number;
+	readonly terminal: PluginTerminal;
 	readonly signal: AbortSignal;
 }): Promise<Result<Credential>> => {
 	const {apiVersion, command} = plugin;
@@ -95,17 +85,23 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 		);
 	}
 
-	if (plugin.interactiveMode === 'Always') {
+	const mode = plugin.interactiveMode ?? 'IfAvailable';
+	if (!['Never', 'IfAvailable', 'Always'].includes(mode)) {
+		return fail('kubeconfig-invalid', `The credential plugin ${command} has an invalid interactiveMode "${mode}".`, 'Set it to Never, IfAvailable or Always.');
+	}
+
+	const interactive = mode !== 'Never' && terminal.stdinIsTerminal;
+	if (mode === 'Always' && !interactive) {
 		return fail(
 			'kubeconfig-invalid',
-			`The credential plugin ${command} insists on a terminal of its own (interactiveMode: Always), which it cannot have here.`,
-			'Set interactiveMode to IfAvailable in the kubeconfig and sign in with kubectl first, or use a kubeconfig with a token.',
+			`The credential plugin ${command} needs a terminal (interactiveMode: Always), but standard input is not one.`,
+			'Run the command in a terminal without redirecting its input, or use a kubeconfig with a token.',
 		);
 	}
 
 	let info: string;
 	try {
-		info = execInfo(apiVersion, plugin, access);
+		info = execInfo(apiVersion, plugin, access, interactive);
 	} catch (error) {
 		return fail('kubeconfig-invalid', `Cannot read the certificate authority ${access.cluster.caFile}: ${fileErrorWords(error)}.`, 'Correct the kubeconfig.');
 	}
@@ -114,11 +110,12 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 		command,
 		args: plugin.args,
 		environment: {...environment, ...Object.fromEntries(plugin.env.map(({name, value}) => [name, value])), KUBERNETES_EXEC_INFO: info},
-		timeLimit,
+		interactive,
+		terminal,
 		signal,
 	});
 	if (run.end !== 'exited' || run.code !== 0) {
-		return pluginFailure(run, command, plugin, timeLimit);
+		return pluginFailure(run, command, plugin);
 	}
 
 	const credential = readExecCredential(run.stdout, apiVersion);

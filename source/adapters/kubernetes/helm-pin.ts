@@ -1,6 +1,6 @@
 import type {Overrides} from './overrides.ts';
 
-/** What makes a Helm process look at the cluster that we look at, whatever its own environment and the kubeconfig's current context say. */
+/** The flags of printed Helm commands, and the environment of the Helm that we run. That Helm gets a private kubeconfig in place of the flags. */
 export type HelmPin = {
 	/** Flags in `--name=value` form, without the namespace (which is each command's own) and without the token. */
 	readonly arguments: readonly string[];
@@ -20,7 +20,8 @@ export type HelmPinInput = {
 	readonly listDelimiter: string;
 };
 
-const choosesCluster = (name: string): boolean => name.startsWith('HELM_KUBE') || name === 'HELM_NAMESPACE' || name === 'KUBECONFIG';
+// With `KUBERNETES_SERVICE_HOST`, client-go replaces a server of http://localhost:8080 with the pod's own cluster.
+const choosesCluster = (name: string): boolean => name.startsWith('HELM_KUBE') || ['HELM_NAMESPACE', 'KUBECONFIG', 'KUBERNETES_SERVICE_HOST'].includes(name);
 
 /** Builds the pin. `HELM_KUBEAPISERVER` beats even `--kube-context`, which is why nothing of the kind stays in the environment (seen on 3.22.0 and 4.3.1). */
 export const pinHelm = ({environment, overrides, context, driver, kubeconfigFlag, kubeconfigFiles, listDelimiter}: HelmPinInput): HelmPin => ({

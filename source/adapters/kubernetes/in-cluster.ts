@@ -37,7 +37,7 @@ export const inClusterNamespace = (environment: Environment, folder: string): st
 	}
 };
 
-/** The way to the cluster that a pod runs in. As for client-go, only a token and a CA file of the environment count there. */
+/** The way to the cluster that a pod runs in. Of the overrides, the token, the CA file and impersonation apply. */
 export const inClusterAccess = (environment: Environment, folder: string, overrides: Overrides): Access => {
 	const host = environment['KUBERNETES_SERVICE_HOST']!;
 	const server = `https://${host.includes(':') ? `[${host}]` : host}:${environment['KUBERNETES_SERVICE_PORT']!}`;
@@ -45,7 +45,7 @@ export const inClusterAccess = (environment: Environment, folder: string, overri
 	return {
 		server,
 		cluster: {...noCluster, server, caFile: overrides.caFile ?? (existsSync(caFile) ? caFile : null)},
-		user: {...noUser, token: overrides.token, tokenFile: overrides.token === null ? path.join(folder, 'token') : null},
+		user: {...noUser, token: overrides.token, tokenFile: overrides.token === null ? path.join(folder, 'token') : null, impersonate: {...noUser.impersonate, user: overrides.asUser, groups: overrides.asGroups}},
 		username: null,
 	};
 };

@@ -1,4 +1,5 @@
 import type https from 'node:https';
+import {isIP} from 'node:net';
 import {KubeConfig} from '@kubernetes/client-node/dist/config.js';
 import type {Access} from './access.ts';
 import type {CredentialSource} from './credential-source.ts';
@@ -42,7 +43,7 @@ export const kubeConfigOf = ({server, cluster, user}: Access, source: Credential
 			name: 'cluster',
 			server,
 			skipTLSVerify: cluster.insecure || !secure,
-			...cluster.tlsServerName !== null && {tlsServerName: cluster.tlsServerName},
+			...cluster.tlsServerName !== null && isIP(cluster.tlsServerName) === 0 && {tlsServerName: cluster.tlsServerName},
 			...cluster.caData === null ? (cluster.caFile !== null && {caFile: cluster.caFile}) : {caData: cluster.caData},
 			...proxyUrl !== undefined && {proxyUrl},
 		}],

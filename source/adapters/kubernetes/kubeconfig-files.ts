@@ -1,5 +1,6 @@
-import {readFileSync} from 'node:fs';
+import {existsSync, readFileSync, statSync} from 'node:fs';
 import path from 'node:path';
+import process from 'node:process';
 import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {
@@ -24,8 +25,36 @@ export type LoadedKubeconfig = {
 	readonly missing: readonly string[];
 };
 
+/** On Windows client-go takes the first home folder that has a kubeconfig (`util/homedir`). */
+const homeKubeconfig = (environment: Environment, platform: NodeJS.Platform): string | undefined => {
+	const {HOME: home = '', HOMEDRIVE: drive = '', HOMEPATH: folder = '', USERPROFILE: profile = ''} = environment;
+	const homes = platform === 'win32' ? [home, drive === '' || folder === '' ? '' : drive + folder, profile] : [home];
+	const files = homes.filter(name => name !== '').map(name => path.join(name, '.kube', 'config'));
+	return files.find(file => existsSync(file)) ?? files.at(-1);
+};
+
+/** Kubeconfigs that came through a pipe, as in `--kubeconfig <(…)`. A pipe can be read only once per process. */
+const pipedTexts = new Map<string, string>();
+
+/** Reads UTF-8, or UTF-16 with a byte order mark as Windows PowerShell writes it. */
+export const readKubeconfigText = (file: string): string => {
+	const piped = pipedTexts.get(file);
+	if (piped !== undefined) {
+		return piped;
+	}
+
+	const isPipe = !statSync(file).isFile() || /^\/dev\/(?:stdin|fd\/)/v.test(file);
+	const bytes = readFileSync(file);
+	const text = new TextDecoder({fffe: 'utf-16le', feff: 'utf-16be'}[bytes.toString('hex', 0, 2)]).decode(bytes);
+	if (isPipe) {
+		pipedTexts.set(file, text);
+	}
+
+	return text;
+};
+
 /** Which kubeconfig files count: `--kubeconfig` alone, else the list in `KUBECONFIG`, else the one in the home folder. */
-export const kubeconfigSource = (explicit: string | null, environment: Environment): KubeconfigSource => {
+export const kubeconfigSource = (explicit: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): KubeconfigSource => {
 	if (explicit !== null && explicit !== '') {
 		return {from: '--kubeconfig', paths: [path.resolve(explicit)]};
 	}
@@ -35,12 +64,12 @@ export const kubeconfigSource = (explicit: string | null, environment: Environme
 		return {from: 'KUBECONFIG', paths: [...new Set(listed.split(path.delimiter).filter(name => name !== '').map(name => path.resolve(name)))]};
 	}
 
-	const home = environment['HOME'] ?? '';
-	return {from: 'home', paths: home === '' ? [] : [path.join(home, '.kube', 'config')]};
+	const file = homeKubeconfig(environment, platform);
+	return {from: 'home', paths: file === undefined ? [] : [file]};
 };
 
 /** A plugin named by a path is looked for beside the kubeconfig; a bare name stays for PATH (`tools/clientcmd/loader.go`). */
-const execBeside = (exec: ExecPlugin | null, absolute: (name: string | null) => string | null): ExecPlugin | null => exec === null || !(exec.command ?? '').includes('/')
+const execBeside = (exec: ExecPlugin | null, absolute: (name: string | null) => string | null): ExecPlugin | null => exec === null || path.basename(exec.command ?? '') === (exec.command ?? '')
 	? exec
 	: {...exec, command: absolute(exec.command)};
 
@@ -56,7 +85,7 @@ const withAbsolutePaths = (config: Kubeconfig, file: string): Kubeconfig => {
 			certFile: absolute(user.certFile),
 			keyFile: absolute(user.keyFile),
 			exec: execBeside(user.exec, absolute),
-			authProvider: user.authProvider === null ? null : {...user.authProvider, file},
+			authProvider: user.authProvider === null ? null : {...user.authProvider, file: pipedTexts.has(file) ? null : file},
 		}])),
 	};
 };
@@ -73,7 +102,7 @@ export const loadKubeconfig = (source: KubeconfigSource): Result<LoadedKubeconfi
 	for (const file of source.paths) {
 		let contents: string;
 		try {
-			contents = readFileSync(file, 'utf8');
+			contents = readKubeconfigText(file);
 		} catch (error) {
 			if (fileErrorCode(error) === 'ENOENT' && source.from !== '--kubeconfig') {
 				missing.push(file);

@@ -36,7 +36,12 @@ async function * listWide(ledger: Ledger, fallback: string, name: string | null,
 	for (;;) {
 		const step = await narrow.next();
 		if (step.done === true) {
-			return step.value.ok ? ok(marked(step.value.value)) : step.value;
+			if (step.value.ok) {
+				return ok(marked(step.value.value));
+			}
+
+			const {code, message, hint} = step.value.problem;
+			return code === 'forbidden' ? fail(code, message, `${hint ?? ''} If you have access to one namespace only, name it with -n NAMESPACE.`.trim()) : step.value;
 		}
 
 		yield step.value.kind === 'partial' ? {kind: 'partial', value: marked(step.value.value)} : step.value;

@@ -32,7 +32,7 @@ A first page comes out of the API server's own memory. What continues it is read
 */
 export const pageSize = 20_000;
 
-const accept = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1';
+const accept = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
 
 /**
 Lists the metadata of objects in pages, from the server's current state.

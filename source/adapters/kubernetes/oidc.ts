@@ -1,8 +1,9 @@
 import {Buffer} from 'node:buffer';
-import {accessSync, constants, readFileSync} from 'node:fs';
+import {accessSync, constants} from 'node:fs';
 import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Credential} from './exec-credential.ts';
+import {readKubeconfigText} from './kubeconfig-files.ts';
 import {parseKubeconfig, type AuthProvider} from './kubeconfig.ts';
 import {refreshTokens} from './oidc-refresh.ts';
 import {keepTokens} from './oidc-store.ts';
@@ -21,10 +22,12 @@ const expiryOf = (token: string): number | null => {
 };
 
 /** What the kubeconfig says now: kubectl or Helm may have renewed the tokens since it was read. */
-const storedNow = (username: string, {config, file}: AuthProvider): AuthProvider['config'] => {
+export const storedNow = (username: string, {config, file}: AuthProvider): AuthProvider['config'] => {
 	try {
-		const parsed = file === null ? null : parseKubeconfig(readFileSync(file, 'utf8'));
-		return (parsed?.ok === true ? parsed.value.users.get(username)?.authProvider?.config : null) ?? config;
+		const parsed = file === null ? null : parseKubeconfig(readKubeconfigText(file));
+		const stored = parsed?.ok === true ? parsed.value.users.get(username)?.authProvider?.config : undefined;
+		// A replaced kubeconfig may use the same user name for another cluster's tokens.
+		return stored !== undefined && ['idp-issuer-url', 'client-id'].every(key => stored[key] === config[key]) ? stored : config;
 	} catch {
 		return config;
 	}

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import type {SessionOptions} from '../../ports/session-options.ts';
 
 /** What Helm's environment says about reaching the cluster, over what the kubeconfig says. Null and empty where it says nothing. */
 export type Overrides = {
@@ -28,9 +29,9 @@ const trimmed = (list: string): string => {
 /**
 Reads `HELM_KUBE*` as Helm does (`pkg/cli/environment.go` of 3.22.0): an empty one says nothing, groups are split at commas, and a boolean that Go cannot parse is false.
 
-`context` is the one of `--context`, which goes before `HELM_KUBECONTEXT`.
+Flags take precedence over their variables.
 */
-export const readOverrides = (context: string | null, environment: Environment): Overrides => {
+export const readOverrides = ({context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>, environment: Environment): Overrides => {
 	const said = (name: string): string | null => {
 		const value = environment[name] ?? '';
 		return value === '' ? null : value;
@@ -42,8 +43,8 @@ export const readOverrides = (context: string | null, environment: Environment):
 		context: context === null || context === '' ? said('HELM_KUBECONTEXT') : context,
 		server: said('HELM_KUBEAPISERVER'),
 		token: said('HELM_KUBETOKEN'),
-		asUser: said('HELM_KUBEASUSER'),
-		asGroups: groups === '' ? [] : groups.split(','),
+		asUser: (asUser === '' ? null : asUser) ?? said('HELM_KUBEASUSER'),
+		asGroups: asGroups.length > 0 || groups === '' ? asGroups : groups.split(','),
 		caFile: caFile === null ? null : path.resolve(caFile),
 		insecure: trueWords.has(environment['HELM_KUBEINSECURE_SKIP_TLS_VERIFY'] ?? ''),
 		tlsServerName: said('HELM_KUBETLS_SERVER_NAME'),

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {chooseContext, resolveAccess, type Access} from './access.ts';
+import {chooseContext, resolveAccess, validateAccess, type Access} from './access.ts';
 import {resolveDriver} from './driver.ts';
 import {pinHelm, type HelmPin} from './helm-pin.ts';
 import {
@@ -18,6 +18,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export type PlaceFlags = {
 	readonly kubeconfig: string | null;
 	readonly context: string | null;
+	readonly asUser?: string | null;
+	readonly asGroups?: readonly string[];
 	readonly namespace: string | null;
 	readonly allNamespaces: boolean;
 	readonly driver: string | null;
@@ -41,10 +43,10 @@ export type KubernetesPlace = {
 	readonly helm: HelmPin;
 };
 
-type Looked = {readonly source: KubeconfigSource; readonly files: readonly string[]; readonly contexts: readonly string[]; readonly environment: Environment};
+type Looked = {readonly source: KubeconfigSource; readonly files: readonly string[]; readonly contexts: readonly string[]};
 
 /** Says where a cluster was looked for, and what would name one. */
-const nowhere = ({source, files, contexts, environment}: Looked): Result<never> => {
+const nowhere = ({source, files, contexts}: Looked): Result<never> => {
 	if (files.length > 0) {
 		return fail(
 			'kubeconfig-invalid',
@@ -54,7 +56,7 @@ const nowhere = ({source, files, contexts, environment}: Looked): Result<never> 
 	}
 
 	const paths = source.paths.join(', ');
-	const atHome = (environment['HOME'] ?? '') === '' ? 'KUBECONFIG and HOME are not set' : `${paths} does not exist, KUBECONFIG is not set`;
+	const atHome = source.paths.length === 0 ? 'KUBECONFIG and HOME are not set' : `${paths} does not exist, KUBECONFIG is not set`;
 	const looked = source.from === 'KUBECONFIG' ? `KUBECONFIG names ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist` : atHome;
 	return fail(
 		'kubeconfig-invalid',
@@ -104,7 +106,7 @@ export const resolvePlace = (flags: PlaceFlags, environment: Environment, accoun
 	}
 
 	const {config, files} = loaded.value;
-	const overrides = readOverrides(flags.context, environment);
+	const overrides = readOverrides(flags, environment);
 	const chosen = chooseContext(config, overrides);
 	if (!chosen.ok) {
 		return chosen;
@@ -118,11 +120,12 @@ export const resolvePlace = (flags: PlaceFlags, environment: Environment, accoun
 			source,
 			files,
 			contexts: config.contexts.keys().toArray(),
-			environment,
 		});
 	}
 
-	const access = isNamed ? resolveAccess(config, context, overrides) : ok(inClusterAccess(environment, accountFolder, overrides));
+	// As in client-go, a context without a cluster (one that only sets a namespace) falls back to the pod's service account.
+	const hasServer = (overrides.server ?? config.clusters.get(config.contexts.get(context ?? '')?.cluster ?? '')?.server ?? null) !== null;
+	const access = inPod && !hasServer ? validateAccess(inClusterAccess(environment, accountFolder, overrides), 'The service account') : resolveAccess(config, context, overrides);
 	if (!access.ok) {
 		return access;
 	}

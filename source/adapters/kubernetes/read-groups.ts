@@ -1,7 +1,7 @@
+import type {LimitFunction} from 'p-limit';
 import type {Problem, ProblemCode} from '../../core/problem/problem.ts';
 import type {Connection} from './connection.ts';
 import {getObject, type Answered} from './get-object.ts';
-import type {Limit} from './limit.ts';
 import {listWanted, type Group} from './list-wanted.ts';
 
 /** From so many objects of one kind and namespace on a list is cheaper: a page of forty objects costs as much as one to three requests for one (kube-apiserver 1.37.2 on loopback). */
@@ -22,7 +22,7 @@ const listGroup = async (connection: Connection, group: Group, signal: AbortSign
 };
 
 /** Reads each group by a list or object by object, all of them at the same time as far as the limit allows. */
-export const readGroups = async (connection: Connection, limit: Limit, groups: readonly Group[], signal: AbortSignal): Promise<ReadonlyArray<ReadonlyMap<string, Answered | null>>> => {
+export const readGroups = async (connection: Connection, limit: LimitFunction, groups: readonly Group[], signal: AbortSignal): Promise<ReadonlyArray<ReadonlyMap<string, Answered | null>>> => {
 	let ended: Problem | null = null;
 	const inTurn = async <T>(work: () => Promise<T>, over: (problem: Problem) => T): Promise<T> => limit(async () => ended === null ? work() : over(ended));
 	const note = (answer: Answered | null): void => {

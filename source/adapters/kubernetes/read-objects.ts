@@ -1,10 +1,10 @@
+import type {LimitFunction} from 'p-limit';
 import type {ObjectName} from '../../core/manifest/address.ts';
 import {fail} from '../../core/problem/problem.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import type {Connection} from './connection.ts';
 import {absent, type Answered} from './get-object.ts';
 import type {Kinds} from './kinds.ts';
-import type {Limit} from './limit.ts';
 import {isPathSegment} from './path-segment.ts';
 import {readGroups} from './read-groups.ts';
 import {collectionPath, type Resource} from './resource.ts';
@@ -12,7 +12,7 @@ import {collectionPath, type Resource} from './resource.ts';
 export type Reading = {
 	readonly connection: Connection;
 	readonly kinds: Kinds;
-	readonly limit: Limit;
+	readonly limit: LimitFunction;
 	/** Where a namespaced object without a namespace is. */
 	readonly namespace: string;
 };

@@ -1,3 +1,4 @@
+import type {V1Status} from '@kubernetes/client-node';
 import {fail, type Problem} from '../../core/problem/problem.ts';
 import type {Answer} from './answer.ts';
 
@@ -23,7 +24,7 @@ type Status = {
 /** What a Status object says; nulls where the answer holds none. */
 export const statusOf = (text: string): Status => {
 	try {
-		const status = JSON.parse(text) as {readonly message?: unknown; readonly reason?: unknown; readonly details?: {readonly name?: unknown} | null} | null;
+		const status = JSON.parse(text) as V1Status | null;
 		return {
 			message: typeof status?.message === 'string' && status.message !== '' ? status.message : null,
 			reason: typeof status?.reason === 'string' ? status.reason : null,
@@ -40,13 +41,28 @@ const whereOf = ({namespace, name, verb}: Asked): string => namespace === null
 
 const objectOf = (asked: Asked): string => [asked.title, asked.name ?? '', whereOf(asked)].filter(part => part !== '').join(' ');
 
+const maxQuotedLength = 1000;
+
+/** The message of a Status, or the plain text that an authenticating proxy sends in its place. */
+const serverMessage = ({text}: Answer): string | null => {
+	const plain = text.trim();
+	return (statusOf(text).message ?? (plain === '' || plain === '{}' || plain.startsWith('<') ? null : plain))?.slice(0, maxQuotedLength) ?? null;
+};
+
+const quote = (message: string | null): string => message === null ? '' : ` Server message: ${message}${message.endsWith('.') ? '' : '.'}`;
+
 const forbidden = (asked: Asked, message: string | null): Problem => {
 	// `secrets is forbidden: User "nobody" cannot list resource "secrets" in API group "" …` (seen on 1.37.2)
 	const user = /User "(?<user>[^"]*)"/v.exec(message ?? '')?.groups?.['user'] ?? null;
+	if (message !== null && !message.includes(` cannot ${asked.verb} `)) {
+		// A proxy, an admission policy or a denied impersonation: granting this verb would not help.
+		return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: access was denied.${quote(message)}`, 'Resolve what the server reports, or choose another context with --context.').problem;
+	}
+
 	const who = user === null ? 'your user' : `user "${user}"`;
 	const there = asked.namespace === null ? (asked.verb === 'list' ? ' across the cluster' : '') : ' there';
 	const right = `${asked.verb} ${asked.resource}${asked.namespace === null ? '' : ` in ${asked.namespace}`}`;
-	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} may not ${asked.verb} ${asked.resource}${there}.`, user === 'system:anonymous'
+	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} may not ${asked.verb} ${asked.resource}${there}.${quote(message)}`, user === 'system:anonymous'
 		? 'The server did not recognise any credentials: sign in, or check the user of the context.'
 		: `Ask for the right to ${right}, or choose another context with --context${asked.namespace === null && asked.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
 };
@@ -65,14 +81,14 @@ export const refusalOf = (answer: Answer, asked: Asked, server: string): Problem
 	if (status === 401) {
 		return fail(
 			'unauthorized',
-			`The cluster at ${server} does not accept your credentials.`,
+			`The cluster at ${server} does not accept your credentials.${quote(serverMessage(answer))}`,
 			'They may have expired, or belong to another cluster: sign in again, or choose another context with --context.',
 		).problem;
 	}
 
 	const {message} = statusOf(answer.text);
 	if (status === 403) {
-		return forbidden(asked, message);
+		return forbidden(asked, serverMessage(answer));
 	}
 
 	if (status === 400 && answer.text.includes('HTTP request to an HTTPS server')) {

@@ -1,5 +1,6 @@
 import http from 'node:http';
 import https from 'node:https';
+import tls from 'node:tls';
 import {proxyCredentials} from './proxy-credentials.ts';
 import {createTunnelAgent} from './tunnel-agent.ts';
 
@@ -10,7 +11,7 @@ export type Route = {
 	readonly port: number;
 	/** Null where the Kubernetes client's own agent is used, which alone speaks SOCKS. */
 	readonly agent: http.Agent | null;
-	/** Before every path: the server's own path, and its whole address where a proxy is asked in plain HTTP. */
+	/** Before every path: the server's origin where a proxy is asked in plain HTTP. */
 	readonly base: string;
 	readonly headers: Readonly<Record<string, string>>;
 };
@@ -25,15 +26,19 @@ Lays the route to a server, direct or through a proxy, with one agent whose conn
 
 The agent carries no certificates: each request brings its own, so that renewed ones are used at once.
 */
-export const createRoute = (server: URL, proxy: URL | null, timeout: number): Route => {
+export const createRoute = (server: URL, proxy: URL | null, timeout: number, tlsServerName: string | null = null): Route => {
 	const secure = server.protocol === 'https:';
-	const options = {keepAlive: true, maxSockets};
+	const options: https.AgentOptions = {
+		keepAlive: true,
+		maxSockets,
+		...secure && tlsServerName !== null && {checkServerIdentity: (_host, certificate) => tls.checkServerIdentity(tlsServerName, certificate)},
+	};
 	const direct: Route = {
 		secure,
 		host: bare(server.hostname),
 		port: Number(server.port === '' ? (secure ? 443 : 80) : server.port),
 		agent: secure ? new https.Agent(options) : new http.Agent(options),
-		base: server.pathname.replace(/\/$/v, ''),
+		base: '',
 		headers: {},
 	};
 	if (proxy === null) {
@@ -54,7 +59,7 @@ export const createRoute = (server: URL, proxy: URL | null, timeout: number): Ro
 		host: bare(proxy.hostname),
 		port: Number(proxy.port === '' ? (proxySecure ? 443 : 80) : proxy.port),
 		agent: proxySecure ? new https.Agent(options) : direct.agent,
-		base: `http://${server.host}${direct.base}`,
+		base: server.origin,
 		headers: {host: server.host, ...proxyCredentials(proxy)},
 	};
 };

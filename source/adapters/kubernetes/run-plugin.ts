@@ -1,113 +1,99 @@
-import {spawn, type ChildProcess} from 'node:child_process';
 import process from 'node:process';
+import {setImmediate as nextTurn, setTimeout as delay} from 'node:timers/promises';
+import type {Socket} from 'node:net';
 
-/** How a credential plugin's process ended. */
+/** How a credential plugin's process ended. `stderr` is empty when it went straight to the terminal. */
 export type PluginRun =
 	| {readonly end: 'exited'; readonly code: number | null; readonly signal: string | null; readonly stdout: string; readonly stderr: string}
-	| {readonly end: 'not-started'; readonly error: Error}
-	| {readonly end: 'timed-out'; readonly stderr: string}
+	| {readonly end: 'not-started'; readonly error: unknown}
+	| {readonly end: 'too-much-output'}
 	| {readonly end: 'aborted'};
+
+/** What a credential plugin may use to talk to the user. */
+export type PluginTerminal = {
+	readonly stdinIsTerminal: boolean;
+	/** `inherit` shares our stderr. A function receives the text as it comes, and errors quote it as well. */
+	readonly stderr: 'inherit' | ((text: string) => void);
+};
 
 type PluginCall = {
 	readonly command: string;
 	readonly args: readonly string[];
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	/** Milliseconds. */
-	readonly timeLimit: number;
+	readonly interactive: boolean;
+	readonly terminal: PluginTerminal;
 	readonly signal: AbortSignal;
 };
 
-// A credential is a few kilobytes; whoever writes more is no credential plugin.
-const outputLimit = 4 * 1024 * 1024;
-const stderrLimit = 4096;
-const graceBeforeKill = 1000;
+const maxStdoutLength = 4 * 1024 * 1024;
+const maxStderrLength = 64 * 1024;
+const killGracePeriodMs = 1000;
 
-/** Ends the plugin and what it started: it leads a process group of its own. */
-const end = (child: ChildProcess): void => {
-	const send = (signal: NodeJS.Signals): void => {
-		try {
-			if (process.platform === 'win32' || child.pid === undefined) {
-				child.kill(signal);
-			} else {
-				process.kill(-child.pid, signal);
-			}
-		} catch {
-			// It has ended already.
-		}
-	};
+/** How long output is still read after the plugin exits, when a background child keeps the pipes open. */
+const drainMs = 100;
 
-	send('SIGTERM');
-	const kill = setTimeout(send, graceBeforeKill, 'SIGKILL');
-	child.once('exit', () => {
-		clearTimeout(kill);
-	});
-};
-
-/**
-Runs a credential plugin and collects what it writes, with a time limit and a signal to stop it; standard input is empty.
-
-Resolves as soon as the outcome is known: a plugin that is stopped is ended in the background.
-*/
-export const runPlugin = async ({command, args, environment, timeLimit, signal}: PluginCall): Promise<PluginRun> => new Promise(resolve => {
+/** Runs a credential plugin in our process group, so that it can open the terminal. There is no time limit: it may be waiting for the user. */
+export const runPlugin = async ({command, args, environment, interactive, terminal, signal}: PluginCall): Promise<PluginRun> => {
+	const {execa} = await import('execa');
 	if (signal.aborted) {
-		resolve({end: 'aborted'});
-		return;
+		return {end: 'aborted'};
 	}
 
-	const child = spawn(command, args, {
+	const subprocess = execa(command, args, {
 		env: environment,
-		stdio: ['ignore', 'pipe', 'pipe'],
-		detached: process.platform !== 'win32',
-		windowsHide: true,
+		extendEnv: false,
+		stdin: interactive ? 'inherit' : 'ignore',
+		stderr: terminal.stderr === 'inherit' ? 'inherit' : 'pipe',
+		buffer: false,
+		reject: false,
+		forceKillAfterDelay: killGracePeriodMs,
 	});
+	const child = subprocess.nodeChildProcess;
+	if (child.pid === undefined) {
+		const {cause} = await subprocess;
+		return {end: 'not-started', error: cause};
+	}
+
+	const outcome = Promise.withResolvers<PluginRun>();
 	let stdout = '';
 	let stderr = '';
-	const finish = (run: PluginRun): void => {
-		clearTimeout(timer);
-		signal.removeEventListener('abort', abort);
-		child.stdout.destroy();
-		child.stderr.destroy();
-		resolve(run);
-	};
-
-	const stop = (run: PluginRun): void => {
-		end(child);
-		finish(run);
-	};
-
 	const abort = (): void => {
-		stop({end: 'aborted'});
+		outcome.resolve({end: 'aborted'});
 	};
 
-	const timer = setTimeout(() => {
-		stop({end: 'timed-out', stderr});
-	}, timeLimit);
-	signal.addEventListener('abort', abort);
-	child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
-		stdout += chunk;
-		if (stdout.length > outputLimit) {
-			stop({
-				end: 'exited',
-				code: null,
-				signal: 'SIGTERM',
-				stdout: '',
-				stderr: 'it writes without an end',
-			});
+	const onStderr = (text: string): void => {
+		stderr = (stderr + text).slice(-maxStderrLength);
+		if (terminal.stderr !== 'inherit') {
+			terminal.stderr(text);
+		}
+	};
+
+	child.stderr?.setEncoding('utf8').on('data', onStderr);
+	child.stdout?.setEncoding('utf8').on('data', (text: string) => {
+		stdout += text;
+		if (stdout.length > maxStdoutLength) {
+			child.stdout?.destroy();
+			outcome.resolve({end: 'too-much-output'});
 		}
 	});
-	child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
-		stderr = (stderr + chunk).slice(-stderrLimit);
+	child.once('exit', async (code, endedBy) => {
+		await Promise.race([subprocess, delay(drainMs, undefined, {ref: false})]);
+		await nextTurn();
+		outcome.resolve(endedBy === 'SIGINT' ? {end: 'aborted'} : {end: 'exited', code, signal: endedBy, stdout, stderr});
 	});
-	child.once('error', error => {
-		finish({end: 'not-started', error});
-	});
-	child.once('close', (code, endedBy) => {
-		finish({
-			end: 'exited',
-			code,
-			signal: endedBy,
-			stdout,
-			stderr,
-		});
-	});
-});
+	signal.addEventListener('abort', abort);
+	// Ctrl-C at a prompt cancels the login, not the whole UI.
+	process.once('SIGINT', abort);
+	try {
+		return await outcome.promise;
+	} finally {
+		signal.removeEventListener('abort', abort);
+		process.off('SIGINT', abort);
+		subprocess.kill();
+		child.stderr?.off('data', onStderr);
+		// Closing the pipes would kill a background child, such as a token agent, with SIGPIPE.
+		for (const pipe of [child.stdout, child.stderr]) {
+			(pipe as Socket | null)?.unref();
+		}
+	}
+};

@@ -1,14 +1,15 @@
 import {Buffer} from 'node:buffer';
 import type http from 'node:http';
 import type https from 'node:https';
+import {isIP} from 'node:net';
 import tls from 'node:tls';
 import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {CredentialSource} from './credential-source.ts';
 import type {ConnectOptions} from './connect-options.ts';
 import {exchange, type Exchanged} from './exchange.ts';
 import {impersonationHeaders} from './impersonation.ts';
 import {kubeConfigOf} from './kube-config.ts';
+import type {LoginState} from './login.ts';
 import {untrustedCodes} from './network-problem.ts';
 import {ProblemError} from './problem-error.ts';
 import {maxSockets, type Route} from './route.ts';
@@ -27,7 +28,7 @@ export type Asking = {
 
 /** Sends requests with the credentials that hold at that moment. */
 export type Sender = {
-	readonly send: (asking: Asking) => Promise<Result<Exchanged>>;
+	readonly send: (asking: Asking, login: LoginState) => Promise<Result<Exchanged>>;
 	/** After a certificate that nobody known has signed: whether to try again with the authorities of this machine. */
 	readonly trustMachine: (exchanged: Exchanged) => boolean;
 	readonly close: () => void;
@@ -60,12 +61,13 @@ const credentialProblem = (error: unknown): Result<never> => {
 };
 
 /**
-Makes the sender of a connection: one `KubeConfig`, asked before each request, and the route's agent.
+Makes the sender of a connection: one `KubeConfig` per login, asked before each request, and the route's agent.
 
 Where the kubeconfig names no authority, Node's own list is tried first and the machine's only when that fails: kubectl trusts the machine's, but loading it takes 70 ms.
 */
-export const createSender = ({access, requestTimeout, onExchange}: ConnectOptions, route: Route, proxy: URL | null, source: CredentialSource | null): Sender => {
-	const config = kubeConfigOf(access, source, proxy);
+export const createSender = ({access, requestTimeout, onExchange}: ConnectOptions, route: Route, proxy: URL | null): Sender => {
+	const {origin} = new URL(access.server);
+	let client: {readonly login: LoginState; readonly config: ReturnType<typeof kubeConfigOf>} | null = null;
 	const namesAuthority = access.cluster.caData !== null || access.cluster.caFile !== null || access.cluster.insecure;
 	let authorities: readonly string[] | null = null;
 	let socks: SocksAgent | null = null;
@@ -75,11 +77,22 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 		...impersonationHeaders(access.user.impersonate),
 	};
 
-	const optionsOf = async (signal: AbortSignal): Promise<https.RequestOptions> => {
+	const optionsOf = async (login: LoginState, signal: AbortSignal): Promise<https.RequestOptions> => {
+		if (client?.login !== login) {
+			client = {login, config: kubeConfigOf(login.access, login.source, proxy)};
+		}
+
 		// The SOCKS agent takes its time limit from here; it would wait 30 s for a silent proxy, and keep the process alive with it.
 		const options: https.RequestOptions = {headers: {}, signal, ...route.agent === null && {timeout: requestTimeout}};
-		await config.applyToHTTPSOptions(options);
+		await client.config.applyToHTTPSOptions(options);
 		delete options.signal;
+		// Go trusts any certificate in the CA bundle; OpenSSL by default only a self-signed root.
+		options.allowPartialTrustChain = true;
+		if (isIP(access.cluster.tlsServerName ?? '') !== 0) {
+			// SNI cannot carry an IP address. The agent still verifies the certificate against it.
+			options.servername = '';
+		}
+
 		if (route.agent === null) {
 			socks = options.agent as SocksAgent;
 			correct(socks, access.cluster.tlsServerName ?? route.host);
@@ -89,10 +102,10 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 	};
 
 	return {
-		async send({method, path, accept, body, signal, onHeaders}) {
+		async send({method, path, accept, body, signal, onHeaders}, login) {
 			let options: https.RequestOptions;
 			try {
-				options = await optionsOf(signal);
+				options = await optionsOf(login, signal);
 			} catch (error) {
 				return credentialProblem(error);
 			}
@@ -117,7 +130,7 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 			});
 			onExchange?.({
 				method,
-				url: `${access.server}${path}`,
+				url: `${origin}${path}`,
 				status: exchanged.ok ? exchanged.status : null,
 				ms: Math.round(performance.now() - started),
 				bytes: exchanged.ok ? exchanged.wireBytes : 0,

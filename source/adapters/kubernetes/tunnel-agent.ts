@@ -1,6 +1,6 @@
 import http from 'node:http';
 import https from 'node:https';
-import type {Socket} from 'node:net';
+import {isIP, type Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
 import tls from 'node:tls';
 import {proxyCredentials} from './proxy-credentials.ts';
@@ -21,6 +21,18 @@ export class ProxyRefusal extends Error {
 
 const authority = (host: string, port: string): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
+/** Client-go uses the cluster's TLS settings for an HTTPS proxy too. A proxy that Node trusts by default is accepted as well. */
+const proxyTlsOptions = (host: string, {ca, cert, key, rejectUnauthorized, checkServerIdentity = tls.checkServerIdentity}: ConnectionOptions): https.RequestOptions => ({
+	cert,
+	key,
+	...ca !== undefined && {ca: [ca, tls.getCACertificates('default')].flat()},
+	...rejectUnauthorized !== undefined && {rejectUnauthorized},
+	allowPartialTrustChain: true,
+	// Node would take the name from the Host header, which names the API server.
+	servername: isIP(host) === 0 ? host : '',
+	checkServerIdentity: (_name, certificate) => tls.checkServerIdentity(host, certificate) && checkServerIdentity(host, certificate),
+});
+
 /**
 An agent that reaches an HTTPS server through an HTTP proxy (CONNECT), with connections kept open as its options say.
 
@@ -36,8 +48,10 @@ export const createTunnelAgent = (proxy: URL, timeout: number, options: https.Ag
 			callback(error, undefined as unknown as Duplex);
 		};
 
+		const host = proxy.hostname.replaceAll(/[\[\]]/gv, '');
 		const request = (secure ? https : http).request({
-			host: proxy.hostname.replaceAll(/[\[\]]/gv, ''),
+			...secure && proxyTlsOptions(host, target),
+			host,
 			port: proxy.port === '' ? (secure ? 443 : 80) : proxy.port,
 			method: 'CONNECT',
 			path: destination,

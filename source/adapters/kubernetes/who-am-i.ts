@@ -1,9 +1,10 @@
+import type {V1SelfSubjectReview} from '@kubernetes/client-node';
 import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import {parseAnswer} from './answer.ts';
 import type {Connection} from './connection.ts';
 
-const question = JSON.stringify({apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'});
+const question = JSON.stringify({apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'} satisfies V1SelfSubjectReview);
 
 /**
 Asks the API server who the person is, by a SelfSubjectReview, which it answers for everybody who is signed in and does not store. Null where it says nothing: servers before 1.28 know no such review, and some are told to refuse it.

@@ -35,6 +35,7 @@ const base = (): HelmRunnerOptions => ({
 	helm: null,
 	environment: {PATH: `${folder}:${process.env['PATH'] ?? ''}`},
 	helmEnvironment: {PATH: process.env['PATH'] ?? '', HELM_DRIVER: 'secret'},
+	kubeconfig: async () => ({ok: true, value: {text: 'kind: Config'}}),
 	outputFolder: path.join(folder, 'state', 'runs'),
 	redact: text => text.replaceAll('hunter2secret', '⟨#3fa9⟩'),
 });
@@ -291,7 +292,7 @@ describe('running Helm', () => {
 		const source = JSON.stringify(path.join(import.meta.dirname, '..', '..', '..', 'source', 'adapters', 'helm', 'helm-runner.ts'));
 		const options = JSON.stringify({...base(), redact: undefined});
 		writeFileSync(script, String.raw`import {createHelmRunner} from ${source};
-for await (const line of createHelmRunner({...${options}, redact: text => text}).run([], new AbortController().signal)) {
+for await (const line of createHelmRunner({...${options}, redact: text => text, kubeconfig: async () => ({ok: true, value: {text: 'kind: Config'}})}).run([], new AbortController().signal)) {
 	process.stdout.write(line + '\n');
 }
 `);

@@ -10,6 +10,7 @@ import {
 import {askExecPlugin} from '../../../source/adapters/kubernetes/exec-plugin.ts';
 import type {Credential} from '../../../source/adapters/kubernetes/exec-credential.ts';
 import type {ExecPlugin, KubeconfigCluster} from '../../../source/adapters/kubernetes/kubeconfig.ts';
+import type {PluginTerminal} from '../../../source/adapters/kubernetes/run-plugin.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
 import {accessTo} from './reach.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
@@ -35,11 +36,11 @@ const credential = (status: unknown, more: Record<string, unknown> = {}): string
 type Asking = {
 	readonly plugin: Partial<ExecPlugin>;
 	readonly cluster: Partial<KubeconfigCluster>;
-	readonly timeLimit: number;
+	readonly terminal: Partial<PluginTerminal>;
 	readonly signal: AbortSignal;
 };
 
-const ask = async (lines: string, {plugin, cluster, timeLimit = 10_000, signal = new AbortController().signal}: Partial<Asking> = {}): Promise<Result<Credential>> => askExecPlugin(accessTo('https://api.test:6443', cluster), {
+const ask = async (lines: string, {plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {}): Promise<Result<Credential>> => askExecPlugin(accessTo('https://api.test:6443', cluster), {
 	apiVersion: version,
 	command: folder.script('plugin', lines),
 	args: [],
@@ -48,7 +49,7 @@ const ask = async (lines: string, {plugin, cluster, timeLimit = 10_000, signal =
 	provideClusterInfo: false,
 	interactiveMode: 'IfAvailable',
 	...plugin,
-}, {environment: {PATH: process.env['PATH'], INHERITED: 'yes'}, timeLimit, signal});
+}, {environment: {PATH: process.env['PATH'], INHERITED: 'yes'}, terminal: {stdinIsTerminal: false, stderr: () => undefined, ...terminal}, signal});
 
 const failure = async (...parameters: Parameters<typeof ask>): Promise<string> => {
 	const asked = await ask(...parameters);
@@ -105,7 +106,8 @@ describe('a credential plugin', () => {
 
 	it.each([
 		['nothing', 'true', 'it printed nothing'],
-		['no JSON', 'echo hello', 'what it printed is no JSON'],
+		['malformed output', 'echo {hello', 'its output is neither JSON nor YAML'],
+		['plain text', 'echo hello', 'what it printed is no ExecCredential'],
 		['another kind', 'echo \'{"kind": "Secret"}\'', 'what it printed is no ExecCredential'],
 		['another version', `echo '${credential({token: 't'}, {apiVersion: 'client.authentication.k8s.io/v1beta1'})}'`, `it answered in client.authentication.k8s.io/v1beta1, and the kubeconfig asks for ${version}`],
 		['no status', `echo '${credential(null)}'`, 'it printed neither a token nor a certificate'],
@@ -114,8 +116,8 @@ describe('a credential plugin', () => {
 		expect(await failure(lines)).toBe(`unauthorized: The credential plugin ${folder.path}/plugin gave no credential: ${reason}.`);
 	});
 
-	it('that fails is quoted with its last line', async () => {
-		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): Token is expired`);
+	it('that fails is quoted in full', async () => {
+		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`);
 		expect(await failure('kill -9 $$')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (ended by SIGKILL).`);
 	});
 
@@ -126,15 +128,34 @@ describe('a credential plugin', () => {
 		});
 	});
 
-	it('that hangs is stopped, what it started too, and quoted', async () => {
+	it('may print YAML', async () => {
+		expect(await ask(`echo 'kind: ExecCredential\napiVersion: ${version}\nstatus:\n  token: t\n  expirationTimestamp: 2099-01-01T00:00:00Z'`)).toMatchObject({value: {token: 't', expires: Date.parse('2099-01-01')}});
+	});
+
+	it('shows a device code while it waits for the login', async () => {
+		const lines = `echo ABCD >&2; until [ -s '${folder.path}/code' ]; do sleep 0.05; done; echo '${credential({token: 't'})}'`;
+		expect(await ask(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({value: {token: 't'}});
+		expect(readFileSync(`${folder.path}/code`, 'utf8')).toBe('ABCD\n');
+	});
+
+	it('may leave a background child that keeps its output open', async () => {
+		expect(await ask(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`)).toMatchObject({value: {token: 't'}});
+	});
+
+	it.each([['Never', false], ['IfAvailable', true], ['Always', true], [null, true]])('with interactiveMode %s in a terminal gets interactive=%s', async (interactiveMode, interactive) => {
+		expect(await failure('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {plugin: {interactiveMode}, terminal: {stdinIsTerminal: true}})).toContain(`"interactive":${interactive}`);
+	});
+
+	it('is terminated when the login is cancelled', async () => {
 		const stopped = `${folder.path}/stopped`;
-		const lines = `echo 'To sign in, open a page' >&2; (trap "touch '${stopped}'; exit" TERM; sleep 60 & wait) & wait`;
-		expect(await failure(lines, {timeLimit: 300})).toBe(`timed-out: The credential plugin ${folder.path}/plugin did not end within 0.3 s and was stopped. Its last words: To sign in, open a page`);
+		const stop = new AbortController();
+		const lines = `trap "touch '${stopped}'; exit" TERM; echo waiting >&2; while :; do sleep 0.05; done`;
+		expect(await failure(lines, {signal: stop.signal, terminal: {stderr: stop.abort.bind(stop)}})).toContain('interrupted: ');
 		await expect.poll(() => existsSync(stopped), {timeout: 5000}).toBe(true);
 	});
 
 	it('that writes without an end is stopped', async () => {
-		expect(await failure('yes')).toContain('it writes without an end');
+		expect(await failure('yes')).toContain('printed more than 4 MiB');
 	});
 
 	it('is stopped when the person gives up', async () => {
@@ -148,7 +169,8 @@ describe('a credential plugin', () => {
 		['without a command', {command: null}, 'has no command'],
 		['of a version that kubectl no longer takes', {apiVersion: 'client.authentication.k8s.io/v1alpha1'}, 'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl does not take either'],
 		['without a version', {apiVersion: null}, 'is configured with no apiVersion'],
-		['that insists on a terminal', {interactiveMode: 'Always'}, 'insists on a terminal of its own'],
+		['that insists on a terminal', {interactiveMode: 'Always'}, 'needs a terminal'],
+		['with an unknown interactiveMode', {interactiveMode: 'Sometimes'}, 'invalid interactiveMode'],
 	])('%s is a problem of the kubeconfig', async (_name, plugin, reason) => {
 		const message = await failure('', {plugin});
 		expect(message).toMatch(/^kubeconfig-invalid: /v);

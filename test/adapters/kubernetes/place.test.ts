@@ -139,7 +139,7 @@ describe('which context counts', () => {
 		['no current-context', 'contexts: [{name: a, context: {}}]', 'No context is chosen: FILE has no current-context.'],
 		['a current-context that is not there', 'current-context: b', 'The kubeconfig\'s current-context is "b", and no context has that name.'],
 		['a cluster that is not there', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]', 'Context a names the cluster "c", which no kubeconfig defines.'],
-		['a user that is not there', 'current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: x}}]', 'Context a names the user "u", which no kubeconfig defines.'],
+		['a user that is not there', 'current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: "https://x"}}]', 'Context a names the user "u", which no kubeconfig defines.'],
 		['no server', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {}}]', 'Context a leads to no server.'],
 		['a server of another kind', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "ftp://x"}}]', 'The server address "ftp://x" starts with ftp:, and only https: and http: lead to a cluster.'],
 	])('refuses %s', (_name, text, message) => {

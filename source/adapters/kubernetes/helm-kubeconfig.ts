@@ -1,0 +1,130 @@
+/** Describes the session's connection as a kubeconfig, so that Helm never reads the user's own. */
+import {Buffer} from 'node:buffer';
+import process from 'node:process';
+import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import type {HelmKubeconfig} from '../../ports/helm-runner.ts';
+import type {Access} from './access.ts';
+import type {Credential} from './exec-credential.ts';
+import {parseKubeconfig, type AuthProvider, type ExecPlugin} from './kubeconfig.ts';
+import {readPem, type LoginState} from './login.ts';
+import {keepTokens} from './oidc-store.ts';
+import {storedNow} from './oidc.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Environment = Readonly<Record<string, string | undefined>>;
+
+const entryName = 'helm-triage';
+
+/**
+Helm's credential plugin: prints our credential while it is valid, and runs the user's plugin after that.
+
+The user's plugin alone would fail if it prompts, since Helm has no terminal. A fixed token alone could expire in the middle of a rollback.
+*/
+const cachingPlugin = `
+const {HELM_TRIAGE_CREDENTIAL: credential, ...env} = process.env;
+if (Date.now() < Date.parse(JSON.parse(credential).status.expirationTimestamp)) {
+	console.log(credential);
+} else {
+	const {status, error} = child_process.spawnSync(process.argv[1], process.argv.slice(2), {env, stdio: 'inherit'});
+	if (error) console.error(error.message);
+	process.exitCode = status ?? 1;
+}`;
+
+const execUser = (plugin: ExecPlugin, {token, certificate, expires}: Credential, environment: Environment): Fields => {
+	// A credential that arrives expired (clock skew) is still the one that our own requests use.
+	if (expires === null || expires <= Date.now()) {
+		return {token, ...certificate !== null && {'client-certificate-data': Buffer.from(certificate.cert).toString('base64'), 'client-key-data': Buffer.from(certificate.key).toString('base64')}};
+	}
+
+	const {apiVersion, provideClusterInfo} = plugin;
+	const status = {token, clientCertificateData: certificate?.cert, clientKeyData: certificate?.key, expirationTimestamp: new Date(expires).toISOString()};
+	return {
+		exec: {
+			apiVersion,
+			provideClusterInfo,
+			interactiveMode: 'Never',
+			command: process.execPath,
+			args: ['--eval', cachingPlugin, '--', plugin.command, ...plugin.args],
+			env: [
+				{name: 'KUBECONFIG', value: environment['KUBECONFIG'] ?? ''},
+				...plugin.env,
+				{name: 'HELM_TRIAGE_CREDENTIAL', value: JSON.stringify({kind: 'ExecCredential', apiVersion, status})},
+			],
+		},
+	};
+};
+
+const userEntry = ({user}: Access, credential: Credential | null, oidc: AuthProvider | null, environment: Environment): Fields => {
+	if (credential !== null && user.exec !== null && user.tokenFile === null) {
+		return execUser(user.exec, credential, environment);
+	}
+
+	return {
+		'client-certificate-data': readPem(user.certData, user.certFile),
+		'client-key-data': readPem(user.keyData, user.keyFile),
+		...oidc === null
+			? {token: credential?.token ?? user.token, tokenFile: user.tokenFile, username: user.username, password: user.password}
+			: {'auth-provider': {name: oidc.name, config: oidc.config}},
+	};
+};
+
+const clusterEntry = ({server, cluster}: Access): Fields => ({
+	server,
+	'certificate-authority-data': readPem(cluster.caData, cluster.caFile),
+	'insecure-skip-tls-verify': cluster.insecure,
+	'tls-server-name': cluster.tlsServerName,
+	'proxy-url': cluster.proxyUrl,
+	'disable-compression': cluster.disableCompression,
+	...cluster.execConfig !== null && {extensions: [{name: 'client.authentication.k8s.io/exec', extension: cluster.execConfig}]},
+});
+
+/** Helm stores refreshed OIDC tokens in its own kubeconfig. Losing a single-use refresh token would sign the user out. */
+const saveRefreshedTokens = ({file, config}: AuthProvider, text: string): void => {
+	const parsed = parseKubeconfig(text);
+	const refreshed = parsed.ok ? parsed.value.users.get(entryName)?.authProvider?.config : undefined;
+	const {'id-token': idToken, 'refresh-token': refreshToken} = refreshed ?? {};
+	if (file !== null && idToken !== undefined && refreshToken !== undefined && idToken !== config['id-token']) {
+		keepTokens(file, config, {idToken, refreshToken});
+	}
+};
+
+/** Builds a kubeconfig with one cluster, user and context. Logs in first if needed, and fails as the login does. */
+export const createHelmKubeconfig = async ({access, source}: LoginState, context: string | null, environment: Environment, signal: AbortSignal): Promise<Result<HelmKubeconfig>> => {
+	source?.renewIfExpiring?.();
+	const credential = await source?.get(signal) ?? ok(null);
+	if (!credential.ok) {
+		return credential;
+	}
+
+	const {authProvider, tokenFile, impersonate} = access.user;
+	const oidc = authProvider === null || credential.value === null || tokenFile !== null
+		? null
+		: {...authProvider, config: {...storedNow(access.username ?? '', authProvider), 'id-token': credential.value.token ?? ''}};
+	try {
+		const user = {
+			...access.server.startsWith('https:') && userEntry(access, credential.value, oidc, environment),
+			as: impersonate.user,
+			'as-uid': impersonate.uid,
+			'as-groups': impersonate.groups,
+			'as-user-extra': impersonate.extra,
+		};
+		return ok({
+			text: JSON.stringify({
+				apiVersion: 'v1',
+				kind: 'Config',
+				clusters: [{name: entryName, cluster: clusterEntry(access)}],
+				users: [{name: entryName, user}],
+				contexts: [{name: context ?? entryName, context: {cluster: entryName, user: entryName}}],
+				'current-context': context ?? entryName,
+			}),
+			onRewritten(text) {
+				if (oidc !== null) {
+					saveRefreshedTokens(oidc, text);
+				}
+			},
+		});
+	} catch (error) {
+		return fail('kubeconfig-invalid', `Cannot read a certificate or key that the kubeconfig names: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again. Helm was not started.');
+	}
+};

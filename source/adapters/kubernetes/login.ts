@@ -1,0 +1,90 @@
+/** The session's login. The cluster is fixed at the start; only credentials follow the kubeconfig. */
+import {readFileSync} from 'node:fs';
+import {isDeepStrictEqual} from 'node:util';
+import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import type {Access} from './access.ts';
+import type {ConnectOptions} from './connect-options.ts';
+import {credentialSource, type CredentialSource} from './credential-source.ts';
+
+export type LoginState = {readonly access: Access; readonly source: CredentialSource | null};
+
+export type Login = {
+	/** A new object after each renewal. */
+	readonly current: () => LoginState;
+	/** Takes renewed credentials from the kubeconfig. Fails, and changes nothing, if the context is gone or points to another cluster. */
+	readonly reload: () => Result<null>;
+	/** Whether a request that was rejected under `rejected` is worth repeating. Requests that fail together share one renewal. */
+	readonly renew: (rejected: LoginState) => boolean;
+};
+
+/** Base64 of a certificate or key that a kubeconfig holds inline or names by path. Throws if the file is unreadable. */
+export const readPem = (data: string | null, file: string | null): string | null => data ?? (file === null ? null : readFileSync(file, 'base64'));
+
+/** Reads the CA file now, so that replacing it later cannot make us trust another cluster at the same address. */
+export const embedAuthority = (access: Access): Result<Access> => {
+	const {cluster} = access;
+	try {
+		return ok({...access, cluster: {...cluster, caFile: null, caData: readPem(cluster.caData, cluster.caFile)}});
+	} catch (error) {
+		return fail('kubeconfig-invalid', `Cannot read ${cluster.caFile}, which the kubeconfig names: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
+	}
+};
+
+const describeClusterChange = (before: Access, after: Access): string | null => {
+	if (before.server !== after.server) {
+		return `now points to ${after.server}, but this session is connected to ${before.server}`;
+	}
+
+	return (['caData', 'insecure', 'tlsServerName', 'proxyUrl'] as const).every(key => before.cluster[key] === after.cluster[key])
+		? null
+		: `now has different TLS or proxy settings for ${after.server}, so it may be another cluster`;
+};
+
+/** Problem `kubeconfig-invalid`: an auth-provider that cannot be used. */
+export const createLogin = (options: ConnectOptions): Result<Login> => {
+	const initial = credentialSource(options.access, options);
+	if (!initial.ok) {
+		return initial;
+	}
+
+	let state: LoginState = {access: options.access, source: initial.value};
+	const reload = (): Result<null> => {
+		const latest = options.reloadAccess?.() ?? ok(state.access);
+		if (!latest.ok) {
+			return latest;
+		}
+
+		const change = describeClusterChange(state.access, latest.value);
+		if (change !== null) {
+			return fail('moved', `The kubeconfig has changed: the context ${change}.`, 'Restore the kubeconfig, or restart helm-triage to work on the other cluster.');
+		}
+
+		const user = {...latest.value.user, impersonate: state.access.user.impersonate};
+		if (!isDeepStrictEqual(user, state.access.user)) {
+			const access = {...state.access, user, username: latest.value.username};
+			const source = credentialSource(access, options);
+			if (!source.ok) {
+				return source;
+			}
+
+			state = {access, source: source.value};
+		}
+
+		return ok(null);
+	};
+
+	return ok({
+		current: () => state,
+		reload,
+		renew(rejected) {
+			// If the kubeconfig is unusable by now, the plugin or token file that we started with may still work.
+			reload();
+			if (state === rejected && state.source?.renew() === true) {
+				state = {...state};
+			}
+
+			return state !== rejected;
+		},
+	});
+};
