@@ -43,7 +43,9 @@ const resources = (groupVersion: string, kinds: readonly ApiKind[] | null | unde
 	});
 
 /** Answers what is asked of `/api`, `/apis` and the lists of one group version. */
-export const discovery = (groups: Groups, isAggregated: boolean, {path, headers}: ApiRequest): ApiReply => {
+export const discovery = (configured: Groups, isAggregated: boolean, {path, headers}: ApiRequest): ApiReply => {
+	// A real API server always has a named group.
+	const groups: Groups = Object.keys(configured).length > 0 ? configured : {'apiregistration.k8s.io/v1': [{kind: 'APIService', plural: 'apiservices', namespaced: false}]};
 	const entries = Object.entries(groups).map(([apiVersion, kinds]): Entry => ({group: apiVersion.split('/')[0]!, version: apiVersion.split('/')[1]!, kinds}));
 	const isWhole = isAggregated && String(headers.accept).includes('APIGroupDiscoveryList');
 	switch (path) {

@@ -42,7 +42,7 @@ const ask = async (address: string, sent: Sent | null, ca: Buffer | null, {envir
 			...sent !== null && {'content-type': 'application/x-www-form-urlencoded'},
 			...(sent?.authorization ?? null) !== null && {authorization: sent!.authorization!},
 		},
-		options: ca === null ? {} : {ca},
+		options: ca === null ? {} : {ca, allowPartialTrustChain: true},
 		body: sent === null ? null : sent.form.toString(),
 		idle,
 		signal,

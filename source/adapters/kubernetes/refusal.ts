@@ -41,6 +41,9 @@ const whereOf = ({namespace, name, verb}: Asked): string => namespace === null
 
 const objectOf = (asked: Asked): string => [asked.title, asked.name ?? '', whereOf(asked)].filter(part => part !== '').join(' ');
 
+/** An RBAC denial without a reason. Our own message already gives its user, verb, resource and namespace. */
+const plainDenial = /^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
+
 const maxQuotedLength = 1000;
 
 /** The message of a Status, or the plain text that an authenticating proxy sends in its place. */
@@ -62,7 +65,7 @@ const forbidden = (asked: Asked, message: string | null): Problem => {
 	const who = user === null ? 'your user' : `user "${user}"`;
 	const there = asked.namespace === null ? (asked.verb === 'list' ? ' across the cluster' : '') : ' there';
 	const right = `${asked.verb} ${asked.resource}${asked.namespace === null ? '' : ` in ${asked.namespace}`}`;
-	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} may not ${asked.verb} ${asked.resource}${there}.${quote(message)}`, user === 'system:anonymous'
+	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} may not ${asked.verb} ${asked.resource}${there}.${plainDenial.test(message ?? '') ? '' : quote(message)}`, user === 'system:anonymous'
 		? 'The server did not recognise any credentials: sign in, or check the user of the context.'
 		: `Ask for the right to ${right}, or choose another context with --context${asked.namespace === null && asked.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
 };

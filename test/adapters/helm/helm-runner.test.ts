@@ -6,6 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
 import {createHelmRunner, type HelmRunnerOptions} from '../../../source/adapters/helm/helm-runner.ts';
+import {locateHelm} from '../../../source/adapters/helm/locate.ts';
 import {isSupported, parseVersion} from '../../../source/adapters/helm/version.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
 import type {HelmExit} from '../../../source/ports/helm-runner.ts';
@@ -39,6 +40,9 @@ const base = (): HelmRunnerOptions => ({
 	outputFolder: path.join(folder, 'state', 'runs'),
 	redact: text => text.replaceAll('hunter2secret', '⟨#3fa9⟩'),
 });
+
+const outputs = (): string[] => readdirSync(base().outputFolder).filter(name => !name.endsWith('.kubeconfig'));
+const kubeconfigs = (): string[] => readdirSync(base().outputFolder).filter(name => name.endsWith('.kubeconfig'));
 
 type Run = {
 	readonly options?: HelmRunnerOptions;
@@ -179,7 +183,7 @@ describe('running Helm', () => {
 	it('passes arguments as they are, and exactly the environment that it was given', async () => {
 		program(String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`);
 		const {lines} = await run({words: ['rollback', '--namespace=a b', '$(id)']});
-		expect(lines).toEqual(['<rollback>', '<--namespace=a b>', '<$(id)>', 'secret']);
+		expect(lines).toEqual(['<rollback>', '<--namespace=a b>', '<$(id)>', expect.stringMatching(/^<--kubeconfig=/v), 'secret']);
 	});
 
 	it('gives it no input', async () => {
@@ -192,7 +196,7 @@ describe('running Helm', () => {
 		program(`echo "password hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done`);
 		const options = base();
 		const {lines, result} = await run({options, seen() {
-			const [raw] = readdirSync(options.outputFolder);
+			const [raw] = outputs();
 			expect(raw).toMatch(/\.raw$/v);
 			expect(modeOf(path.join(options.outputFolder, raw!))).toBe('600');
 			expect(modeOf(options.outputFolder)).toBe('700');
@@ -267,16 +271,16 @@ describe('running Helm', () => {
 		await steps.return(undefined as never);
 		expect(() => process.kill(pid, 0)).not.toThrow();
 		await find(options);
-		expect(readdirSync(options.outputFolder)[0]).toMatch(/\.raw$/v);
+		expect(outputs()[0]).toMatch(/\.raw$/v);
 		const [left, ...others] = await createHelmRunner(options).running();
-		expect(left).toEqual({pid, started: expect.any(Number) as number, lastLine: `started ${pid} hunter2secret`});
+		expect(left).toEqual({pid, parentPid: process.pid, started: expect.any(Number) as number, lastLine: `started ${pid} hunter2secret`});
 		expect(Math.abs(left!.started - Date.now())).toBeLessThan(60_000);
 		expect(others).toEqual([]);
 		writeFileSync(path.join(folder, 'go'), '');
 		await until(() => readdirSync(folder).includes('ended'));
 		await until(() => isGone(pid));
 		// A busy machine shows the program's session for a moment after its end: the next start finds the file then.
-		for (let start = 0; start < 100 && readdirSync(options.outputFolder)[0]!.endsWith('.raw'); start++) {
+		for (let start = 0; start < 100 && outputs()[0]!.endsWith('.raw'); start++) {
 			await find(options);
 		}
 
@@ -286,7 +290,7 @@ describe('running Helm', () => {
 		expect(readFileSync(path.join(options.outputFolder, file!), 'utf8')).toBe(`started ${pid} ⟨#3fa9⟩\n`);
 	});
 
-	it('outlives the process that started it', async () => {
+	it('outlives the process that started it, and its kubeconfig is still removed', async () => {
 		program(`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`);
 		const script = path.join(folder, 'parent.mts');
 		const source = JSON.stringify(path.join(import.meta.dirname, '..', '..', '..', 'source', 'adapters', 'helm', 'helm-runner.ts'));
@@ -304,8 +308,9 @@ for await (const line of createHelmRunner({...${options}, redact: text => text, 
 		await new Promise(resolve => {
 			parent.once('exit', resolve);
 		});
+		expect(kubeconfigs()).toHaveLength(1);
 		writeFileSync(path.join(folder, 'go'), '');
-		await until(() => readdirSync(folder).includes('done'));
+		await until(() => readdirSync(folder).includes('done') && kubeconfigs().length === 0);
 		const {outputFolder} = base();
 		const [file] = readdirSync(outputFolder);
 		expect(readFileSync(path.join(outputFolder, file!), 'utf8')).toBe('begin\nend\nend\n');
@@ -322,5 +327,29 @@ for await (const line of createHelmRunner({...${options}, redact: text => text, 
 		writeFileSync(path.join(folder, 'taken'), 'a file where the folder should be');
 		const {result: unkept} = await run({options: {...base(), outputFolder: path.join(folder, 'taken', 'runs')}});
 		expect(unkept).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
+	});
+});
+
+describe('the private kubeconfig', () => {
+	it('replaces the connection flags, has mode 0600 and is removed afterwards', async () => {
+		program('echo "$@"; echo "$KUBECONFIG"; ls -l "$KUBECONFIG"; cat "$KUBECONFIG"');
+		const {lines} = await run({words: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web']});
+		expect(lines).toEqual([`uninstall --kube-context=a --kubeconfig=${lines[1]} -- web`, expect.stringContaining(base().outputFolder), expect.stringMatching(/^-rw-{7}/v), 'kind: Config']);
+		expect(kubeconfigs()).toEqual([]);
+	});
+
+	it('is swept up after a power failure', async () => {
+		program('echo v4.3.1');
+		mkdirSync(base().outputFolder, {recursive: true});
+		writeFileSync(path.join(base().outputFolder, '20260101T000000Z-0-abc.kubeconfig'), '');
+		await find();
+		expect(kubeconfigs()).toEqual([]);
+	});
+});
+
+describe('on Windows', () => {
+	it('finds helm.exe in Path', () => {
+		const file = program('', 'helm.exe');
+		expect(locateHelm(null, {Path: folder}, 'win32')).toEqual({ok: true, value: {file, shown: 'helm'}});
 	});
 });

@@ -145,7 +145,7 @@ describe('looking at an object', () => {
 				}],
 			},
 		});
-		expect(server.requests.at(-1)!.headers.accept).toBe('application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1');
+		expect(server.requests.at(-1)!.headers.accept).toBe('application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json');
 	});
 
 	it('finds nothing for a missing object, an unknown kind or a name that none can have', async () => {

@@ -208,6 +208,12 @@ describe('a busy server', () => {
 		expect(waits).toEqual([3000, 10_000]);
 	});
 
+	it('is retried ten times on 429 with Retry-After', async () => {
+		const server = await serve({before: () => busy(429, {'retry-after': '1'})});
+		expect(await get(connected(server.url))).toMatchObject({value: {status: 429}});
+		expect(server.requests).toHaveLength(11);
+	});
+
 	it('has the last word after four tries', async () => {
 		const server = await serve({before: () => busy(503)});
 		expect(await get(connected(server.url))).toMatchObject({ok: true, value: {status: 503}});
@@ -317,6 +323,23 @@ describe('a server that is not there', () => {
 		expect(await get(connected(half))).toMatchObject({ok: false, problem: {code: 'unreachable'}});
 	});
 
+	it('retries a read, but not a write, when a new connection is reset', async () => {
+		let requests = 0;
+		const url = await raw(socket => {
+			socket.once('data', () => {
+				requests += 1;
+				if (requests < 3) {
+					socket.resetAndDestroy();
+				} else {
+					socket.end('HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}');
+				}
+			});
+		});
+		expect(await connected(url).write({method: 'DELETE', path: '/x', text: '{}'})).toMatchObject({problem: {code: 'unreachable'}});
+		expect(requests).toBe(1);
+		expect(await get(connected(url))).toMatchObject({value: {text: '{}'}});
+	});
+
 	it('is asked anew when it closed an idle connection meanwhile', async () => {
 		let requests = 0;
 		const url = await raw(socket => {
@@ -357,5 +380,32 @@ describe('credentials that cannot be used', () => {
 		const folder = temporaryFolder();
 		ends.push(folder.remove);
 		expect(await get(connected('https://127.0.0.1:1', {user: {tokenFile: folder.write('token', '\n')}}))).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+	});
+});
+
+describe('redirects', () => {
+	it('are followed on the same server, also out of its base path', async () => {
+		const server = await serve({before: (_request, index) => index === 0 ? busy(302, {location: '/api/v1/secrets?limit=1'}) : null});
+		expect(await get(connected(`${server.url}/old`))).toMatchObject({value: {status: 200}});
+		expect(server.requests.map(({url}) => url)).toEqual(['/old/api/v1/secrets', '/api/v1/secrets?limit=1']);
+	});
+
+	it('are not followed to another server', async () => {
+		const other = await serve();
+		const server = await serve({before: () => busy(307, {location: `${other.url}/api`})});
+		expect(await get(connected(server.url))).toMatchObject({value: {status: 307}});
+		expect(other.requests).toEqual([]);
+	});
+
+	it('stop after ten', async () => {
+		const server = await serve({before: () => busy(307, {location: '/loop'})});
+		expect(await get(connected(server.url))).toMatchObject({value: {status: 307}});
+		expect(server.requests).toHaveLength(11);
+	});
+
+	it('never turn a dry run into a write', async () => {
+		const server = await serve({before: (_request, index) => busy(307, {location: index === 0 ? '/b?dryRun=All' : '/c'})});
+		await connected(server.url).dryRunApply('/a', {}, '{}', never);
+		expect(server.requests.map(({url}) => url)).toEqual(['/a?dryRun=All', '/b?dryRun=All']);
 	});
 });

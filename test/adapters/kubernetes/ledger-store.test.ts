@@ -91,8 +91,8 @@ describe('listing all records', () => {
 		expect(found(drained)).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed', 'payments/web.v1 superseded', 'shop/web.v2 failed']);
 		expect(selectors()).toEqual(['owner=helm,status!=superseded', 'owner=helm,status=superseded']);
 		expect(server!.requests.map(({path, query, headers}) => [path, query.get('limit'), headers.accept])).toEqual([
-			['/api/v1/secrets', String(pageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1'],
-			['/api/v1/secrets', String(pageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1'],
+			['/api/v1/secrets', String(pageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
+			['/api/v1/secrets', String(pageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
 		]);
 	});
 
@@ -266,7 +266,7 @@ describe('rights', () => {
 			problem: {
 				code: 'forbidden',
 				message: 'Cannot list Secrets in namespace payments: user "admin" may not list secrets there.',
-				hint: 'Ask for the right to list secrets in payments, or choose another context with --context.',
+				hint: 'Ask for the right to list secrets in payments, or choose another context with --context. If you have access to one namespace only, name it with -n NAMESPACE.',
 			},
 		};
 		const {result: wide} = await drain();

@@ -6,6 +6,7 @@ import {
 	expect,
 	it,
 } from 'vitest';
+import {kubeconfigSource} from '../../../source/adapters/kubernetes/kubeconfig-files.ts';
 import {resolvePlace, type KubernetesPlace, type PlaceFlags} from '../../../source/adapters/kubernetes/place.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
@@ -71,6 +72,12 @@ describe('which kubeconfig counts', () => {
 		const joined = place({context: 'two'}, {KUBECONFIG: ['/missing', one, '', two, shadow, one].join(path.delimiter)});
 		expect(joined).toMatchObject({context: 'two', server: 'https://two.test', kubeconfigFiles: [one, two, shadow]});
 		expect(place({}, {KUBECONFIG: `${one}${path.delimiter}${two}`}).context).toBe('one');
+	});
+
+	it('looks in USERPROFILE on Windows only', () => {
+		const file = folder.write('.kube/config', '');
+		expect(kubeconfigSource(null, {HOME: '/missing', USERPROFILE: folder.path}, 'win32').paths).toEqual([file]);
+		expect(kubeconfigSource(null, {USERPROFILE: folder.path}, 'linux').paths).toEqual([]);
 	});
 
 	it('falls back to the one in the home folder', () => {
@@ -262,6 +269,12 @@ describe('inside of a pod', () => {
 			helm: {arguments: []},
 		});
 		expect(place({}, {...pod, KUBERNETES_SERVICE_HOST: 'fd00::1', POD_NAMESPACE: 'named'}, account)).toMatchObject({server: 'https://[fd00::1]:443', namespace: 'named'});
+	});
+
+	it('uses the service account when the context only sets a namespace, and honours --as', () => {
+		const tokenFile = folder.write('account/token', 'pod-token');
+		const file = folder.write('partial', 'current-context: a\ncontexts: [{name: a, context: {namespace: shop}}]');
+		expect(place({kubeconfig: file, asUser: 'jane'}, pod, path.dirname(tokenFile))).toMatchObject({server: 'https://10.0.0.1:443', namespace: 'shop', access: {user: {tokenFile, impersonate: {user: 'jane'}}}});
 	});
 
 	it('prefers a kubeconfig, and fills only a namespace that it leaves out', () => {

@@ -1,5 +1,6 @@
 /** Small proxies on loopback ports, that note what they are asked for. */
 import http, {type IncomingMessage} from 'node:http';
+import https from 'node:https';
 import net, {type AddressInfo, type Socket} from 'node:net';
 
 export type TestProxy = {
@@ -35,14 +36,15 @@ const join = (one: Socket, other: Socket): void => {
 	}
 };
 
-type ProxyWays = {readonly refusal?: number | null; readonly credentials?: string | null; readonly silent?: boolean};
+type ProxyWays = {readonly refusal?: number | null; readonly credentials?: string | null; readonly silent?: boolean; readonly tls?: https.ServerOptions};
 
 /** An HTTP proxy: tunnels by CONNECT, and plain requests for whole addresses. `refusal` is a status it answers tunnels with; `credentials` what it wants. */
-export const startHttpProxy = async ({refusal = null, credentials = null, silent = false}: ProxyWays = {}): Promise<TestProxy> => {
+export const startHttpProxy = async ({refusal = null, credentials = null, silent = false, tls}: ProxyWays = {}): Promise<TestProxy> => {
 	const asked: string[] = [];
 	const sockets = new Set<Socket>();
 	const signedIn = ({headers}: IncomingMessage): boolean => credentials === null || headers['proxy-authorization'] === `Basic ${Buffer.from(credentials).toString('base64')}`;
-	const server = http.createServer((request, response) => {
+	const server = tls === undefined ? http.createServer() : https.createServer(tls);
+	server.on('request', (request: IncomingMessage, response: http.ServerResponse) => {
 		asked.push(`${request.method} ${request.url}`);
 		if (!signedIn(request)) {
 			response.writeHead(407).end();
@@ -54,7 +56,7 @@ export const startHttpProxy = async ({refusal = null, credentials = null, silent
 			answer.pipe(response);
 		}));
 	});
-	server.on('connection', socket => {
+	server.on('connection', (socket: Socket) => {
 		sockets.add(socket);
 	});
 	server.on('connect', (request: IncomingMessage, client: Socket) => {
