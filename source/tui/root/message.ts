@@ -1,10 +1,13 @@
 import type {Keystroke} from '../keys/keystroke.ts';
-import type {EffectEvent} from '../state/effect.ts';
+import type {EffectEvent, ReleaseName} from '../state/effect.ts';
 import type {Size} from '../state/size.ts';
+
+/** The release named on the command line, as `NAME` or `NAME@REVISION`. */
+export type InitialRelease = ReleaseName & {readonly revision: number | null};
 
 /** What happens to the terminal UI. `now` is our clock, milliseconds since the epoch. */
 export type Message =
-	| {readonly kind: 'started'; readonly now: number}
+	| {readonly kind: 'started'; readonly now: number; readonly release?: InitialRelease | null | undefined}
 	| {readonly kind: 'key'; readonly key: Keystroke; readonly now: number}
 	| {readonly kind: 'paste'; readonly text: string; readonly now: number}
 	| {readonly kind: 'resized'; readonly size: Size; readonly now: number}

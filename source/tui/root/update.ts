@@ -8,7 +8,7 @@ import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent} from '../state/modal.ts';
 import type {Outcome, ScreenEvent} from '../state/outcome.ts';
 import {bindingsInForce, isWriting} from './bindings.ts';
-import type {Message} from './message.ts';
+import type {InitialRelease, Message} from './message.ts';
 import {bodyRows, type RootState, surroundingsOf, topModal, topScreen} from './state.ts';
 
 /** What an update gives: the next state, and what is to be done. */
@@ -75,7 +75,9 @@ const replaceScreen = (state: RootState, id: string, screen: ScreenState): RootS
 const settleScreen = (state: RootState, id: string, {state: screen, effects, intents}: Outcome<ScreenState>): Next => {
 	const placed = replaceScreen(state, id, screen);
 	const commands = effects.map((effect): Command => ({kind: 'run', effect: {...effect, owner: id}}));
-	return each(done(placed, commands), intents, obey);
+	// A screen that finishes loading in the background must not cover the one in use.
+	const allowed = intents.filter(({kind}) => id === topScreen(state).id || !kind.startsWith('open-'));
+	return each(done(placed, commands), allowed, obey);
 };
 
 const toScreen = (state: RootState, id: string, event: ScreenEvent): Next => {
@@ -254,12 +256,17 @@ const start = (state: RootState): Next => andThen(
 	following => toTop(following, {kind: 'opened'}),
 );
 
+const openInitialRelease = (state: RootState, {namespace, name, revision}: InitialRelease): Next => obey(state, {
+	kind: 'open-release', release: {namespace, name}, row: null, tab: revision === null ? 'decision' : 'history', revision,
+});
+
 /** The one place in which the state changes: pure, it gives the next state and what is to be done. */
 export const update = (before: RootState, message: Message): Next => {
 	const state = {...before, now: message.now};
 	switch (message.kind) {
 		case 'started': {
-			return start(state);
+			const {release = null} = message;
+			return release === null ? start(state) : andThen(start(state), started => openInitialRelease(started, release));
 		}
 
 		case 'key': {

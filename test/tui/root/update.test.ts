@@ -56,6 +56,13 @@ describe('the start', () => {
 		expect(commands.map(command => command.kind === 'run' ? `${command.effect.owner} ${command.effect.use}` : command.kind)).toEqual(['root find-helm', 'screen-0 list-releases']);
 	});
 
+	it.each([[null, 'decision'], [2, 'history']])('opens a named release once, on top of the list (revision %s)', (revision, tab) => {
+		const started = update(fresh({world: 'folder'}), {kind: 'started', now: 1000, release: {namespace: 'payments', name: 'api', revision}});
+		const {state} = told(started.state, {use: 'list-releases', key: 'list', report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))}});
+		expect(kinds(state)).toEqual(['releases', 'release']);
+		expect(topScreen(state).state).toMatchObject({release: {name: 'api'}, tab, requestedRevision: revision});
+	});
+
 	it('needs no Helm in a folder', () => {
 		const {commands} = update(fresh({world: 'folder'}), {kind: 'started', now: 1000});
 		expect(commands.map(command => command.kind === 'run' ? command.effect.use : command.kind)).toEqual(['list-releases']);

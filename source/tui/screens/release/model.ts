@@ -121,8 +121,8 @@ const headerTitle = (state: ReleaseState): Toned | null => {
 	return revision === null && status === null ? null : toned(`${revision ?? '·'} ${status ?? ''}`.trim(), statusTones[status ?? ''] ?? 'plain');
 };
 
-export const releaseScreen: Screen<ReleaseState, ReleaseModel, Pick<ReleaseState, 'release' | 'row' | 'tab'>> = {
-	open: ({release, row, tab}) => initialRelease(release, row, tab),
+export const releaseScreen: Screen<ReleaseState, ReleaseModel, Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null}> = {
+	open: ({release, row, tab, revision = null}) => ({...initialRelease(release, row, tab), requestedRevision: revision}),
 	update: updateRelease,
 	select: selectRelease,
 	bindings: releaseBindings,

@@ -20,6 +20,8 @@ export type ReleaseState = {
 	/** What the list knew, so that the header says something at once. */
 	readonly row: ReleaseRow | null;
 	readonly tab: Tab;
+	/** The revision to select once the history has loaded. */
+	readonly requestedRevision: number | null;
 	readonly opened: Loading<Opened>;
 	/** The person's word that the client of the lock is dead, with the reason. */
 	readonly word: Word | null;
@@ -77,7 +79,7 @@ const noComparison: DriftTab = {
 
 /** Opens a release on a tab. */
 export const initialRelease = (release: ReleaseName, row: ReleaseRow | null, tab: Tab): ReleaseState => ({
-	kind: 'release', release, row, tab, opened: notLoaded, word: null, finding: 0, line: null, history: atTop, marked: null, acts: notLoaded, computed: false, values: noPart, manifest: noPart, hooks: noPart, record: {...emptyPane, wrap: true}, comparison: noComparison,
+	kind: 'release', release, row, tab, requestedRevision: null, opened: notLoaded, word: null, finding: 0, line: null, history: atTop, marked: null, acts: notLoaded, computed: false, values: noPart, manifest: noPart, hooks: noPart, record: {...emptyPane, wrap: true}, comparison: noComparison,
 });
 
 /** The tabs that show a part as text. */
