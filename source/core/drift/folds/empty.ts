@@ -28,7 +28,9 @@ export const empty: Fold = {
 
 		if (place.part === 'entry') {
 			const isText = place.shape.value.form === 'scalar' || place.shape.value.form === 'bytes';
-			return isText && live === '' && isStoredNull(context.storedParent, path.at(-1)) ? 'null is stored as an empty text here' : null;
+			const isEmptyLive = live === '' || isStoredNull(context.liveParent, path.at(-1));
+			const isEmptyStored = stored === '' || isStoredNull(context.storedParent, path.at(-1));
+			return isText && isEmptyLive && isEmptyStored ? 'null is stored as an empty text here' : null;
 		}
 
 		return isLeftOut(place.shape, stored) && isLeftOut(place.shape, live)
