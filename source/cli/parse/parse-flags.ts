@@ -39,7 +39,7 @@ export const parseFlags = (tokens: readonly string[], known: readonly Flag[], he
 	});
 
 	const valuesOf = (name: string): readonly string[] => restoreStdin(flags[camelCase(name)] ?? []);
-	const invalid = known.flatMap(flag => valuesOf(flag.name).map(value => checkValue(flag, value, help))).find(Boolean);
+	const invalid = known.flatMap(flag => valuesOf(flag.name).slice(-1).map(value => checkValue(flag, value, help))).find(Boolean);
 	return invalid ?? ok({words: restoreStdin(input), flags: flagValues(valuesOf, known)});
 };
 

@@ -77,6 +77,10 @@ describe('one spelling for all', () => {
 		expect(flags.number('request-timeout')).toBeNull();
 	});
 
+	it('validates only the last value of a repeated flag', () => {
+		expect(parse('-o', 'xml', '-ojson').flags.text('output')).toBe('json');
+	});
+
 	it('collects what may be repeated', () => {
 		const {flags} = parse('--acknowledge', 'a', '--acknowledge=b');
 		expect(flags.list('acknowledge')).toEqual(['a', 'b']);
