@@ -23,7 +23,7 @@ const expectedOf = (name: string): Expected => JSON.parse(readFileSync(path.join
 
 const open = async (name: string): Promise<Session> => composed({from: path.join(folder, name)});
 
-const known = new Set(rows.map(({id}) => id));
+const known = new Set<string>(rows.map(({id}) => id));
 
 /** Names of which no record is left, and which live objects tell all the same. */
 const toldByRemains = new Set(['records-deleted-helm3', 'records-deleted-helm4', 'uninstall-finalizer-helm3', 'uninstall-finalizer-helm4']);

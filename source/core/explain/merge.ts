@@ -1,3 +1,4 @@
+import type {RuleId} from './rule-id.ts';
 import type {ExplainFinding, Names} from './types.ts';
 
 /** A finding with what merging and ordering need. */
@@ -36,7 +37,7 @@ const merge = (drafts: readonly Draft[]): readonly Draft[] => {
 };
 
 /** Rows that name a wait that ended, which has its cause elsewhere. */
-const symptoms: ReadonlySet<string> = new Set(['wait-timed-out']);
+const symptoms: ReadonlySet<RuleId> = new Set(['wait-timed-out']);
 
 /**
 What a healthy run prints too counts only where nothing else was found.

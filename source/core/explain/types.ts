@@ -1,3 +1,4 @@
+import type {RuleId} from './rule-id.ts';
 import type {Confidence} from './confidence.ts';
 
 /** What `explain` pulls out of a text; null where the text does not say it. */
@@ -15,10 +16,10 @@ export type Names = {
 /** One fault that a log tells of: the runbook row, what it is about, and where it stands. */
 export type ExplainFinding = Names & {
 	/** The row's identifier in the runbook. */
-	readonly row: string;
+	readonly row: RuleId;
 	readonly confidence: Confidence;
 	/** Rows that the same text may mean as well, the likelier first. */
-	readonly alternatives: readonly string[];
+	readonly alternatives: readonly RuleId[];
 	/** The message without colours, timestamps and wrapping; its own line breaks stay. Not redacted. */
 	readonly text: string;
 	/** The line of the input, counted from one, in which the fault is named first. */
@@ -50,9 +51,9 @@ export type About = {readonly release: string | null; readonly namespace: string
 
 /** Texts of a fault that mean one row. The rows are named alone, so that the table needs none of them. */
 export type Fragment = {
-	readonly row: string;
+	readonly row: RuleId;
 	readonly confidence: Confidence;
-	readonly alternatives: readonly string[];
+	readonly alternatives: readonly RuleId[];
 	/** Any of these is looked for. Case, white space and quotes do not count. */
 	readonly find: readonly string[];
 	/** What the text around must hold; null when the fragment says enough by itself. It sees double quotes alone, and line breaks as they were. */

@@ -1,9 +1,10 @@
+import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
 import type {ReleaseReference} from '../ledger/types.ts';
 import type {Facts, LogFacts} from './types.ts';
 
 /** Texts that Helm prints as well where somebody looks in the wrong place. */
-const ofWrongPlaces: ReadonlySet<string> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
+const ofWrongPlaces: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
 
 /** Whether a namespace is only that of an object: a release may have some elsewhere. */
 const isOfObject = ({object, namespace}: ExplainFinding): boolean => object?.split('/')[1] === namespace;
@@ -30,13 +31,13 @@ export const tellsOf = (log: LogFacts, here: ReleaseReference): boolean => fault
 export const logFaults = ({log, history}: Pick<Facts, 'log' | 'history'>): readonly ExplainFinding[] => log.known ? faultsOf(log.value, history.release) : [];
 
 /** The first that the log tells under one of some rows. */
-export const logFault = (facts: Pick<Facts, 'log' | 'history'>, ...rows: readonly string[]): ExplainFinding | null => logFaults(facts).find(({row}) => rows.includes(row)) ?? null;
+export const logFault = (facts: Pick<Facts, 'log' | 'history'>, ...rows: readonly RuleId[]): ExplainFinding | null => logFaults(facts).find(({row}) => rows.includes(row)) ?? null;
 
 /** Where a fault stands in the log: `upgrade.log line 12`. */
 export const lineOf = ({log}: Pick<Facts, 'log'>, {line}: ExplainFinding): string => `${log.known ? log.value.name : 'log'} line ${line}`;
 
 /** Faults that strike only after Helm has written a record of the operation (`pkg/action` of both majors: the record comes before anything is applied). */
-const afterRecord: ReadonlySet<string> = new Set(['wait-timed-out', 'hook-failed', 'hook-leftover', 'immutable-field', 'final-write-lost', 'uninstall-stuck']);
+const afterRecord: ReadonlySet<RuleId> = new Set(['wait-timed-out', 'hook-failed', 'hook-leftover', 'immutable-field', 'final-write-lost', 'uninstall-stuck']);
 
 /** What Helm says when it was at work on objects. */
 const atWork = /cannot\s+patch|failed\s+to\s+(?:create|replace|delete)\s+(?:resource|object)|server-side\s+apply\s+failed\s+for|while\s+applying\s+object|hooks\s+failed|failed\s+(?:pre|post)-|serversideapply\s+disabled|server-side\s+apply\s+and\s+force/iv;

@@ -1,3 +1,4 @@
+import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
 import {lastRevision} from '../ledger/believed.ts';
 import {elsewhereEvidence} from './elsewhere.ts';
@@ -9,7 +10,7 @@ import {rows} from './rows.ts';
 import type {Facts, Finding, Row} from './types.ts';
 
 /** What a fault that a log tells may look like in the records and live objects, beyond the alternatives that its text leaves open. */
-const shownAs: Readonly<Record<string, readonly string[]>> = {
+const shownAs: Readonly<Partial<Record<RuleId, readonly RuleId[]>>> = {
 	'hook-failed': ['hook-leftover', 'pending-rollback', 'uninstall-stuck'],
 	'wait-timed-out': ['wrong-rollback-target', 'failed-but-serving', 'not-ready', 'uninstall-stuck'],
 	'no-deployed-release': ['uninstall-stuck', 'uninstalled-kept', 'ledger-mismatch', 'history-hole', 'corrupt-record'],

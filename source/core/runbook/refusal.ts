@@ -1,3 +1,4 @@
+import type {RuleId} from '../explain/rule-id.ts';
 import {explainLog} from '../explain/explain-log.ts';
 import type {ExplainFinding} from '../explain/types.ts';
 import {lastRevision, deployedRevision} from '../ledger/believed.ts';
@@ -22,7 +23,7 @@ import type {
 export type Refusal = {
 	/** The record that says it; null where only a log does. */
 	readonly revision: Revision | null;
-	readonly row: string;
+	readonly row: RuleId;
 	readonly confidence: Confidence;
 	readonly said: ExplainFinding;
 	/** Where it stands: `record 3`, `upgrade.log line 12`. */
@@ -33,7 +34,7 @@ export type Refusal = {
 const known = new WeakMap<Revision, ExplainFinding | null>();
 
 /** The row that a text is of: of a hook's object that exists already, what left it there. */
-const rowOf = ({row, alternatives}: ExplainFinding): string => row === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : row;
+const rowOf = ({row, alternatives}: ExplainFinding): RuleId => row === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : row;
 
 /** What the description of a revision says, by what also reads logs, so that the two say the same; null where it tells of no fault. */
 export const saidOf = (revision: Revision): ExplainFinding | null => {
@@ -53,7 +54,7 @@ const byRecord = ({history}: Facts): Refusal | null => {
 };
 
 /** A log alone makes nothing certain: it may be old, or of another cluster. */
-const byLog = (facts: Facts, row: string): Refusal | null => {
+const byLog = (facts: Facts, row: RuleId): Refusal | null => {
 	const said = logFaults(facts).find(fault => rowOf(fault) === row && isPresent(facts, fault)) ?? null;
 	return said === null
 		? null
@@ -63,7 +64,7 @@ const byLog = (facts: Facts, row: string): Refusal | null => {
 };
 
 /** What the records themselves show where it is so: a text of it proves nothing against them. */
-const ofRecords: ReadonlySet<string> = new Set(['stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'operation-in-progress', 'final-write-lost', 'corrupt-record', 'ledger-mismatch', 'uninstalled-kept', 'failed-but-serving', 'no-deployed-release', 'history-hole']);
+const ofRecords: ReadonlySet<RuleId> = new Set(['stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'operation-in-progress', 'final-write-lost', 'corrupt-record', 'ledger-mismatch', 'uninstalled-kept', 'failed-but-serving', 'no-deployed-release', 'history-hole']);
 
 /** Whether what a log tells can be how things stand: there is no record at all, or it leaves none and no record tells the same. */
 export const isPresent = ({history}: Pick<Facts, 'history'>, fault: ExplainFinding): boolean => !ofRecords.has(fault.row)
@@ -74,7 +75,7 @@ Why the last operation failed, if it failed for what this row is about: by the d
 
 Null where it did not fail, or where the text is of another row or none that is known.
 */
-export const refusalOf = (facts: Facts, row: string): Refusal | null => {
+export const refusalOf = (facts: Facts, row: RuleId): Refusal | null => {
 	const found = byRecord(facts);
 	return found?.row === row ? found : byLog(facts, row);
 };

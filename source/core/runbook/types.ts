@@ -1,3 +1,4 @@
+import type {RuleId} from '../explain/rule-id.ts';
 import type {Owner, MarkedObject, OwnedObject} from '../ownership/types.ts';
 import type {Driver} from '../object/stored-object.ts';
 import type {
@@ -120,7 +121,7 @@ export type Facts = {
 
 /** A row's verdict on facts. `recommended` is the id of the first option that should be taken, null for do nothing or cannot tell. */
 export type Finding = {
-	readonly row: string;
+	readonly row: RuleId;
 	readonly severity: Severity;
 	readonly confidence: Confidence;
 	/** One sentence that a tired person understands. */
@@ -145,7 +146,7 @@ export type RowWords = {
 
 /** One row of the runbook: an identifier, words, and one pure function. */
 export type Row = {
-	readonly id: string;
+	readonly id: RuleId;
 	readonly title: string;
 	readonly severity: Severity;
 	readonly words: RowWords;

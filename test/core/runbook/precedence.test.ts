@@ -41,7 +41,7 @@ describe('of several', () => {
 
 describe('the table of symptoms', () => {
 	it('names rows of the runbook, none as its own symptom, and no two as each other\'s', () => {
-		const known = new Set(rows.map(({id}) => id));
+		const known = new Set<string>(rows.map(({id}) => id));
 		expect(symptoms.flatMap(({of, rows: hidden}) => [of, ...hidden]).filter(row => !known.has(row))).toEqual([]);
 		expect(symptoms.filter(({of, rows: hidden}) => hidden.includes(of))).toEqual([]);
 		const pairs = symptoms.flatMap(({of, rows: hidden}) => hidden.map(row => `${of} ${row}`));

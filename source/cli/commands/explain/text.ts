@@ -1,3 +1,4 @@
+import type {RuleId} from '../../../core/explain/rule-id.ts';
 import type {ExplainedLog} from '../../../core/explain/explain-log.ts';
 import type {ExplainFinding} from '../../../core/explain/types.ts';
 import {rows} from '../../../core/runbook/rows.ts';
@@ -31,7 +32,7 @@ const section = (title: Shown | null, paragraphs: readonly Shown[], output: Outp
 ], newline);
 
 /** Words for a row: its title, or its identifier where the runbook of this version has no page on it. */
-const titleOf = (row: Row | undefined, id: string, output: Output): Shown => row === undefined ? output.name(id) : output.text(row.title);
+const titleOf = (row: Row | undefined, id: RuleId, output: Output): Shown => row === undefined ? output.name(id) : output.text(row.title);
 
 const excerpt = (text: Shown): Shown => text.length > mostText ? shown`${sliceShown(text, 0, mostText)} …` : text;
 

@@ -1,9 +1,10 @@
+import type {RuleId} from '../rule-id.ts';
 import type {Fragment} from '../types.ts';
 
 type Rest = Partial<Omit<Fragment, 'row' | 'depth' | 'find'>>;
 
 /** Makes one entry of the table; what most entries have need not be said. */
-export const fragment = (row: string, depth: number, find: readonly string[], rest: Rest = {}): Fragment => ({
+export const fragment = (row: RuleId, depth: number, find: readonly string[], rest: Rest = {}): Fragment => ({
 	row,
 	depth,
 	find,
