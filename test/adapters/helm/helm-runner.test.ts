@@ -98,7 +98,7 @@ describe('finding Helm', () => {
 		const file = program('printf v4.3.1', 'other/helm');
 		program('printf v4.0.5', 'helm4');
 		expect(await find({...base(), helm: file})).toMatchObject({value: {path: file, version: 'v4.3.1', supported: true}});
-		expect(await find({...base(), helm: 'helm4'})).toMatchObject({value: {path: 'helm4', supported: false}});
+		expect(await find({...base(), helm: 'helm4'})).toMatchObject({value: {path: 'helm4', supported: true}});
 	});
 
 	it('never takes another one when --helm leads nowhere', async () => {
@@ -167,8 +167,8 @@ describe('versions', () => {
 		expect(['', 'vast', 'v4', '3.22.0'].map(text => parseVersion(text))).toEqual([null, null, null, null]);
 	});
 
-	it('are supported from 3.18 and from 4.1', () => {
-		expect(['v3.17.9', 'v3.18.0', 'v4.0.5', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text => isSupported(parseVersion(text)!))).toEqual([false, true, false, true, false, false]);
+	it('are supported from 3.14 and from 4.0', () => {
+		expect(['v3.13.3', 'v3.14.0', 'v4.0.0', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text => isSupported(parseVersion(text)!))).toEqual([false, true, true, true, false, false]);
 	});
 });
 

@@ -266,11 +266,11 @@ describe('rights', () => {
 			problem: {
 				code: 'forbidden',
 				message: 'Cannot list Secrets in namespace payments: user "admin" may not list secrets there.',
-				hint: 'Ask for the right to list secrets in payments, or choose another context with --context. If you have access to one namespace only, name it with -n NAMESPACE.',
+				hint: 'Ask for the right to list secrets in payments, or choose another context with --context.',
 			},
 		};
 		const {result: wide} = await drain();
-		expect(wide).toEqual(forbidden);
+		expect(wide).toEqual({ok: false, problem: {...forbidden.problem, hint: `${forbidden.problem.hint} If you have access to one namespace only, name it with -n NAMESPACE.`}});
 		const {result: narrow} = await drain({namespace: 'payments', name: null});
 		expect(narrow).toEqual(forbidden);
 	});
