@@ -1,5 +1,6 @@
 import {readFileSync} from 'node:fs';
 import process from 'node:process';
+import {createInterface} from 'node:readline';
 import {isatty} from 'node:tty';
 import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
@@ -61,6 +62,15 @@ const writeStderr = (text: string): void => {
 	process.stderr.write(text);
 };
 
+/** Keeps a failed plugin's instructions on screen: the UI has only one line for an error. */
+const waitForEnter = async (signal: AbortSignal): Promise<void> => new Promise(resolve => {
+	process.stdin.ref();
+	const prompt = createInterface({input: process.stdin, output: process.stdout, signal}).once('close', resolve);
+	prompt.question('\nLogin failed. Press Enter to return to helm-triage. ', () => {
+		prompt.close();
+	});
+});
+
 const execSource = (access: Access, plugin: ExecPlugin, {environment, terminal}: ConnectOptions): CredentialSource => {
 	let last: {readonly result: Result<Credential>; readonly time: number} | null = null;
 	const source = keptSource(async signal => {
@@ -71,7 +81,15 @@ const execSource = (access: Access, plugin: ExecPlugin, {environment, terminal}:
 		const borrow = terminal?.borrow ?? null;
 		// The UI covers the plugin's output when it resumes, so it needs a copy for the error message.
 		const stderr = borrow === null && isatty(2) ? 'inherit' : writeStderr;
-		const login = async (): Promise<Result<Credential>> => askExecPlugin(access, plugin, {environment, signal, terminal: {stdinIsTerminal: isatty(0), stderr}});
+		const login = async (): Promise<Result<Credential>> => {
+			const credential = await askExecPlugin(access, plugin, {environment, signal, terminal: {stdinIsTerminal: isatty(0), stderr}});
+			if (borrow !== null && isatty(0) && !credential.ok && credential.problem.code === 'unauthorized') {
+				await waitForEnter(signal);
+			}
+
+			return credential;
+		};
+
 		const result = await (borrow === null ? login() : borrow(login));
 		last = signal.aborted ? null : {result, time: Date.now()};
 		return result;
