@@ -1,7 +1,20 @@
+import {listActions} from '../actions/registry.ts';
 import {history} from './commands/history.ts';
 import {list} from './commands/list.ts';
 import {show} from './commands/show.ts';
 import type {Registry} from './registry.ts';
+
+/** One command for each registered action, and `group`. */
+export const actionCommands = (): Registry => ({
+	...Object.fromEntries(listActions().map(action => [action.name, async () => {
+		const {actionCommand} = await import('./commands/action.ts');
+		return actionCommand(action);
+	}])),
+	async group() {
+		const {groupCommand} = await import('./commands/group.ts');
+		return groupCommand();
+	},
+});
 
 /** The commands in the order of the help text. The small ones that people run most are here from the start; each other loads its own file, so that none pays for another. */
 export const commands: Registry = {
@@ -26,34 +39,7 @@ export const commands: Registry = {
 		const {triage} = await import('./commands/triage.ts');
 		return triage;
 	},
-	async rollback() {
-		const {rollback} = await import('./commands/rollback.ts');
-		return rollback;
-	},
-	async group() {
-		const {group} = await import('./commands/group.ts');
-		return group;
-	},
-	async unlock() {
-		const {unlock} = await import('./commands/unlock.ts');
-		return unlock;
-	},
-	async repair() {
-		const {repair} = await import('./commands/repair.ts');
-		return repair;
-	},
-	async uninstall() {
-		const {uninstall} = await import('./commands/uninstall.ts');
-		return uninstall;
-	},
-	async adopt() {
-		const {adopt} = await import('./commands/adopt.ts');
-		return adopt;
-	},
-	async undo() {
-		const {undo} = await import('./commands/undo.ts');
-		return undo;
-	},
+	...actionCommands(),
 	async report() {
 		const {report} = await import('./commands/report.ts');
 		return report;

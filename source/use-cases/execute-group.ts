@@ -73,7 +73,7 @@ async function * runMember(session: Session, before: GroupOutcome, member: Group
 
 	let outcome = withMember(before, release, {state: 'running'});
 	yield {kind: 'partial', value: outcome};
-	const steps = executeMember(session, member, stop);
+	const steps = executeMember(session, before.plan.action, member, stop);
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {

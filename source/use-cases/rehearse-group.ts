@@ -1,3 +1,4 @@
+import type {ActionRequest} from '../actions/action.ts';
 import {stillCounts} from '../core/group/already.ts';
 import {dependentsOf} from '../core/group/dependencies.ts';
 import {groupPlanOf} from '../core/group/group-plan.ts';
@@ -5,7 +6,6 @@ import {groupNotes} from '../core/group/notes.ts';
 import {orderOf} from '../core/group/order.ts';
 import {lastRunOf, type PastRun} from '../core/group/past-run.ts';
 import type {GroupAction, GroupMember, GroupPlan} from '../core/group/types.ts';
-import type {PolicyFlags} from '../core/policy/policy.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
@@ -25,17 +25,13 @@ export type GroupAcknowledgement = {
 
 /** What is to be done to several releases. */
 export type GroupInput = {
-	readonly action: GroupAction;
+	readonly request: ActionRequest;
 	readonly releases: readonly GroupRequest[];
 	/** Whether releases that need one of them, by the config file, are taken in. */
 	readonly withDependents: boolean;
-	/** Whether an uninstall leaves the records, the newest of each release `uninstalled`; means nothing to a rollback. */
-	readonly keepHistory: boolean;
 	/** Revisions that were shown before, by release: they stand for those that are named without one. */
 	readonly chosen: ReadonlyMap<string, number>;
 	readonly acknowledge: readonly GroupAcknowledgement[];
-	/** How Helm is to run, where it is not as built in or as the config file says. */
-	readonly flags: PolicyFlags;
 };
 
 /** The dependents of these releases by the config file that are not among them. */
@@ -110,7 +106,8 @@ export async function * rehearseGroup(session: Session, input: GroupInput, signa
 		return found;
 	}
 
-	const {action, acknowledge, flags, keepHistory, chosen} = input;
+	const {request, acknowledge, chosen} = input;
+	const action = request.kind;
 	const {past: last, journal} = await remember(session, found.value, action);
 	const past = last !== null && stillCounts(last, found.value.located, action) ? last : null;
 	const wasIn = ({release}: Located): boolean => past?.members.has(release) === true;
@@ -128,10 +125,8 @@ export async function * rehearseGroup(session: Session, input: GroupInput, signa
 		const one = located.find(candidate => candidate.release === release)!;
 		const codes = acknowledge.filter(said => said.release === release).map(({code}) => code);
 		const rehearsed = yield * rehearseMember(session, {...one, to: one.to ?? chosen.get(release) ?? null}, {
-			action,
+			request,
 			acknowledge: codes,
-			flags,
-			keepHistory,
 			alongside: ids,
 			past,
 		}, signal);

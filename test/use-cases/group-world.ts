@@ -117,13 +117,11 @@ export const shopWorld = ({records = shopNames.flatMap(name => failing(name)), d
 const never = new AbortController().signal;
 
 export const inputOf = (input: Partial<GroupInput> = {}): GroupInput => ({
-	action: 'rollback',
+	request: {kind: 'rollback', to: null},
 	releases: shopNames.map(name => ({namespace: null, name, to: null})),
 	withDependents: false,
-	keepHistory: false,
 	chosen: new Map(),
 	acknowledge: [],
-	flags: {},
 	...input,
 });
 

@@ -260,7 +260,7 @@ describe('a group that is run', () => {
 });
 
 describe('a group that is uninstalled', () => {
-	const uninstall = {action: 'uninstall'} as const;
+	const uninstall = {request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}} as const;
 
 	it('begins with what needs others, and leaves no record', async () => {
 		const order: string[] = [];

@@ -1,3 +1,4 @@
+import {listGroupActions} from '../../actions/registry.ts';
 import {leftIn} from '../../core/group/group-plan.ts';
 import type {GroupPlan} from '../../core/group/types.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
@@ -5,8 +6,8 @@ import {words} from '../../core/text/shown.ts';
 import type {Session} from '../../ports/session.ts';
 import {executeGroup} from '../../use-cases/execute-group.ts';
 import {rehearseGroup} from '../../use-cases/rehearse-group.ts';
-import type {Command, Context, Flag} from '../command.ts';
-import {valued, yes} from '../parse/flag.ts';
+import type {Command, Context} from '../command.ts';
+import {valued, yes, type Flag} from '../../core/command/flags.ts';
 import {askForGroup, whyNotGroup} from './group/confirm.ts';
 import {followGroup} from './group/follow.ts';
 import {groupJson, groupOutcomeJson} from './group/json.ts';
@@ -14,22 +15,21 @@ import {groupText, outcomeText} from './group/text.ts';
 import {readGroup, type AskedGroup} from './group/words.ts';
 import {planFlags} from './plan/flags.ts';
 import {offerAs, printAs, type Offering} from './plan/offer.ts';
-import {policyFlagsFor} from './plan/policy.ts';
 import {openToAct} from './plan/open-to-act.ts';
 
 /** What is said of several releases otherwise than of one. */
 const ownFlags: readonly Flag[] = [
 	yes('with-dependents', 'take in the releases that need one of them by the config file\'s dependencies'),
-	yes('keep-history', 'uninstall: leave the records, the newest of each release uninstalled'),
 	valued('confirm WORDS', 'text', 'confirm with what the plan says is to be typed, as \'3 releases in shop\'; needs --digest'),
 	valued('acknowledge NAME:CODE', 'list', 'accept one reason against one release; may be given more than once'),
 ];
 
 /** `group`: rolls several releases back, or uninstalls them, as one decision in the order of their dependencies. */
-export const group: Command = {
+export const groupCommand = (): Command => ({
 	name: 'group',
-	summary: 'roll back or uninstall several releases in the order of their dependencies',
-	usage: ['group rollback NAME[@REVISION]…', 'group uninstall NAME…'],
+	summary: 'Roll back or uninstall releases in dependency order',
+	usage: listGroupActions().map(({name, target}) => `group ${name} NAME${target === 'revision' ? '[@REVISION]' : ''}…`),
+	examples: ['group rollback shop/api shop/web@4 --dry-run'],
 	notes: [
 		'The config file\'s `dependencies` say which release needs which. A rollback begins with what others need, an uninstall with what needs others; without them the order is the one on the command line. Each release is rehearsed as `rollback` and `uninstall` do it, and one that stops, stops all of them. Nothing is run before how many releases there are, and where, is typed as the plan says it: `3 releases in shop`.',
 		'One after the other is run, each with its own backup, journal and check. One that fails, or that moved since it was shown, blocks those that come after it; the others are gone on with.',
@@ -39,14 +39,14 @@ export const group: Command = {
 	flags: [
 		...ownFlags,
 		...planFlags.filter(({name}) => ownFlags.every(own => own.name !== name)),
-		...policyFlagsFor('rollback'),
+		...listGroupActions().flatMap(({group}) => group.flags).filter(({name}, index, all) => all.findIndex(flag => flag.name === name) === index),
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const asked = readGroup(context);
 		return asked.ok ? act(asked.value, context) : context.output.problem(asked.problem);
 	},
-};
+});
 
 const ofGroup: Offering<GroupPlan> = {text: groupText, json: groupJson, isEmpty: plan => leftIn(plan).length === 0, whyNot: whyNotGroup, ask: askForGroup};
 

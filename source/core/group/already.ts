@@ -1,3 +1,4 @@
+import {getGroupSupport} from '../../actions/registry.ts';
 import {lastRevision} from '../ledger/believed.ts';
 import {describeText} from '../ledger/description.ts';
 import type {History} from '../ledger/types.ts';
@@ -50,7 +51,7 @@ Whether an earlier run still has a say in what is to be done: it left something,
 
 Without the second, whoever runs the same group again after it was done would be shown the way further back, or forth again.
 */
-export const stillCounts = ({complete, members}: PastRun, standing: readonly Standing[], action: GroupAction): boolean => !complete || action === 'uninstall' || standing.every(({release, history, to: named}) => {
+export const stillCounts = ({complete, members}: PastRun, standing: readonly Standing[], action: GroupAction): boolean => !complete || getGroupSupport(action).removesRelease === true || standing.every(({release, history, to: named}) => {
 	const to = members.get(release)?.to ?? null;
 	return history !== null && to !== null && (named === null || named === to) && alreadyAt(history, to) !== null;
 });

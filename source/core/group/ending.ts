@@ -1,9 +1,17 @@
+import {getAction, getGroupSupport} from '../../actions/registry.ts';
 import {joinAnd} from '../ledger/words.ts';
 import type {Problem, ProblemCode} from '../problem/problem.ts';
 import {counted} from '../text/plural.ts';
-import type {GroupAction, GroupOutcome, MemberOutcome, MemberState} from './types.ts';
+import type {GroupAction, GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
 
-const did: Readonly<Record<GroupAction, string>> = {rollback: 'rolled back', uninstall: 'uninstalled'};
+/** The PLAN column for one release of a group. */
+export const describeMemberPlan = ({skip, from, to}: GroupMember, {action}: GroupPlan): string => {
+	if (skip !== null) {
+		return 'nothing left';
+	}
+
+	return getAction(action).target === 'revision' ? `${from ?? '·'} to ${to ?? '·'}` : getGroupSupport(action).verb.base;
+};
 
 /** What a problem says first, in one line; Helm's own words stand in the line after a colon. */
 const first = (text: string): string => {
@@ -19,12 +27,12 @@ export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupA
 		}
 
 		case 'running': {
-			return outcome === null ? 'is being checked' : `is being ${did[action]}`;
+			return outcome === null ? 'is being checked' : `is being ${getGroupSupport(action).verb.past}`;
 		}
 
 		case 'done': {
 			const revision = outcome?.revision ?? null;
-			return `was ${did[action]}${revision === null ? '' : `, as revision ${revision}`}`;
+			return `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, as revision ${revision}`}`;
 		}
 
 		case 'skipped': {
@@ -90,7 +98,7 @@ export const groupProblem = (outcome: GroupOutcome): Problem | null => {
 	return {
 		code,
 		message: [
-			`${done} of ${counted(members.length, 'release')} ${done === 1 ? 'is' : 'are'} ${did[action]}${failed.length === 0 ? '' : `; ${joinAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}${undone === 0 ? '' : `; ${undone} ${undone === 1 ? 'was' : 'were'} not run`}.`,
+			`${done} of ${counted(members.length, 'release')} ${done === 1 ? 'is' : 'are'} ${getGroupSupport(action).verb.past}${failed.length === 0 ? '' : `; ${joinAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}${undone === 0 ? '' : `; ${undone} ${undone === 1 ? 'was' : 'were'} not run`}.`,
 			...groupFacts({...outcome, members: members.filter(({state}) => state !== 'done' && state !== 'skipped')}),
 		].join('\n'),
 		hint: `${failed.length === 0 ? '' : `\`helm-triage triage ${failed[0]!}\` says what to do with it now. `}Running the same group again goes on with what is left.`,

@@ -1,3 +1,4 @@
+import {getAction, getGroupSupport} from '../../actions/registry.ts';
 import {joinAnd} from '../ledger/words.ts';
 import {needsOf, type Dependencies} from './dependencies.ts';
 import type {PastRun} from './past-run.ts';
@@ -30,7 +31,7 @@ const pastWords = ({began, complete}: PastRun, action: GroupAction): string => {
 		return `This goes on with the run that began at ${began}: what it chose stands, where nobody has written since.`;
 	}
 
-	return action === 'rollback'
+	return getAction(action).target === 'revision'
 		? `The run that began at ${began} did all of it. Name revisions, as NAME@REVISION, to go elsewhere from here.`
 		: `The run that began at ${began} did all of it.`;
 };
@@ -42,7 +43,7 @@ export const groupNotes = ({action, members, dependencies, absent, past, withDep
 	...members.length > 1 && members.every(({after}) => after.length === 0)
 		? ['The config file names no dependency between them: they are done in the order in which they were named, and one that fails blocks no other.']
 		: [],
-	...action === 'rollback' ? outsideOf(members, dependencies) : [],
+	...getGroupSupport(action).removesRelease ? [] : outsideOf(members, dependencies),
 	...withDependents && absent.length === 0 && members.every(({named}) => named) ? ['By the config file no other release depends on them.'] : [],
 	...absent.map(release => `${release} depends on one of them by the config file, but there is no such release here.`),
 ];

@@ -1,3 +1,4 @@
+import {getGroupSupport} from '../../actions/registry.ts';
 import {dependentsOf, needsOf, type Dependencies} from './dependencies.ts';
 import type {GroupAction} from './types.ts';
 
@@ -8,7 +9,7 @@ export type Ordered = {readonly release: string; readonly after: readonly string
 Puts releases in the order in which they are done: a rollback does what others need first, an uninstall what needs others first. Those that have nothing to do with each other stay in the order that they were named in.
 */
 export const orderOf = (releases: readonly string[], dependencies: Dependencies, action: GroupAction): readonly Ordered[] => {
-	const before = action === 'rollback' ? needsOf : dependentsOf;
+	const before = getGroupSupport(action).removesRelease ? dependentsOf : needsOf;
 	const waiting = new Map(releases.map(release => {
 		const first = before(release, dependencies);
 		return [release, releases.filter(other => first.has(other))] as const;

@@ -3,8 +3,8 @@ import type {HelmOutcome} from '../plan/outcome.ts';
 import type {Plan, StopReason} from '../plan/types.ts';
 import type {Problem} from '../problem/problem.ts';
 
-/** What is done to several releases in one decision. */
-export type GroupAction = Extract<Plan['action'], 'rollback' | 'uninstall'>;
+/** The name of a registered action that supports groups. */
+export type GroupAction = string;
 
 /** One release of a group as it was rehearsed. */
 export type GroupMember = {

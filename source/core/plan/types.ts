@@ -17,8 +17,8 @@ export type StopReason = {
 	readonly acknowledged: boolean;
 };
 
-/** What a plan does, as a whole. */
-export type PlanAction = 'rollback' | 'unlock' | 'undo' | 'uninstall' | 'adopt' | 'let-go' | 'repair';
+/** The name under which a plan is printed and journalled, usually that of its action. */
+export type PlanAction = string;
 
 /** A field that a write of ours changes. Values are raw; null is no such field. */
 export type PlannedChange = {readonly path: string; readonly from: JsonValue; readonly to: JsonValue};

@@ -1,4 +1,5 @@
-import {type KeyGroup, keyTable, type Verb} from './table.ts';
+import type {Action} from '../../actions/action.ts';
+import {actionKey, type KeyGroup, keyTable, type Verb} from './table.ts';
 
 /**
 A verb in force on a screen or modal, as data.
@@ -22,9 +23,9 @@ type Choices = {
 	readonly unavailable?: string | null;
 };
 
-/** Puts a verb of the key table in force. */
-export const bind = (verb: Verb, {hint = false, label, unavailable = null}: Choices = {}): Binding => {
-	const key = keyTable[verb];
+/** Puts a verb of the key table, or an action, in force. */
+export const bind = (source: Verb | Action, {hint = false, label, unavailable = null}: Choices = {}): Binding => {
+	const [verb, key] = typeof source === 'string' ? [source, keyTable[source]] : [source.name as Verb, actionKey(source)];
 	return {
 		verb,
 		keys: key.keys,

@@ -1,3 +1,6 @@
+import type {Action} from '../../actions/action.ts';
+import {listActions, type ActionName} from '../../actions/registry.ts';
+
 /** Groups of the key table, in the order in which help lists them. */
 export const keyGroups = ['look', 'act', 'move', 'everywhere'] as const;
 
@@ -23,6 +26,11 @@ const move = (keys: readonly string[], label: string): Key => ({
 const everywhere = (keys: readonly string[], label: string, hint: string): Key => ({
 	keys, label, hint, group: 'everywhere', danger: false,
 });
+
+/** A key that only opens a listing stays available with `--read-only`. */
+export const actionKey = ({key: {key, label, hint, opens}}: Action): Key => ({keys: [key], label, hint, group: 'act', danger: opens.kind !== 'screen'});
+
+const actionKeys = Object.fromEntries(listActions().map(action => [action.name, actionKey(action)])) as Record<ActionName, Key>;
 
 /**
 Every key of the terminal UI, by the verb that it stands for.
@@ -65,21 +73,7 @@ export const keyTable = {
 	machine: look(['m'], 'draw the state machine', 'machine'),
 	copy: look(['y'], 'copy the command', 'copy command'),
 
-	rollback: {
-		keys: ['R'], label: 'roll back: rehearse it and show the plan', hint: 'roll back', group: 'act', danger: true,
-	},
-	unlock: {
-		keys: ['U'], label: 'end the lock without Helm: show the plan', hint: 'unlock', group: 'act', danger: true,
-	},
-	adopt: {
-		keys: ['A'], label: 'make a live object this release\'s: show the plan', hint: 'adopt', group: 'act', danger: true,
-	},
-	repair: {
-		keys: ['X'], label: 'what can be repaired in the records', hint: 'repair', group: 'act', danger: false,
-	},
-	uninstall: {
-		keys: ['D'], label: 'uninstall: rehearse it and show the plan', hint: 'uninstall', group: 'act', danger: true,
-	},
+	...actionKeys,
 	'keep-history': {
 		keys: ['H'], label: 'rehearse again with what goes kept: the records, or objects at an uninstall', hint: 'keep history', group: 'act', danger: true,
 	},
@@ -94,9 +88,6 @@ export const keyTable = {
 	},
 	force: {
 		keys: ['F'], label: 'rehearse again with fields of others taken (--force-conflicts)', hint: 'take by force', group: 'act', danger: true,
-	},
-	undo: {
-		keys: ['Z'], label: 'put back what helm-triage wrote: the saved records of a release', hint: 'undo', group: 'act', danger: false,
 	},
 	'skip-watch': {
 		keys: ['S'], label: 'stop watching the records', hint: 'stop watching', group: 'act', danger: false,

@@ -1,3 +1,4 @@
+import {executeAction} from '../../actions/registry.ts';
 import {groupRecords, rowOf} from '../../core/ledger/group-releases.ts';
 import {releaseNameOf} from '../../core/ledger/identity.ts';
 import type {ReleaseRow} from '../../core/ledger/types.ts';
@@ -13,7 +14,6 @@ import {rehearseGroup} from '../../use-cases/rehearse-group.ts';
 import {triageRelease} from '../../use-cases/triage-release.ts';
 import {triageWatched} from '../../use-cases/triage-watched.ts';
 import type {Uses} from '../state/effect.ts';
-import {executeGoal} from './actions.ts';
 import {listBackups, readActs} from './read-own.ts';
 import {offersOf} from './read-repairs.ts';
 import {readDiff} from './read-diff.ts';
@@ -105,7 +105,7 @@ export const usesOf = (session: Session): UseTable => ({
 	'list-repairs': ({clientDead, ...release}, signal) => offersOf({...session, clientDead}, release, signal),
 	'list-backups': ({release}) => listBackups(session, release),
 	rehearse: ({clientDead, ...input}, signal) => readPlan({...session, clientDead}, input, signal),
-	'rehearse-group': ({releases, force, ...input}, signal) => rehearseGroup(session, {...input, releases: releases.map(release => ({...release, to: null})), flags: force ? {forceConflicts: true} : {}}, signal),
+	'rehearse-group': ({releases, ...input}, signal) => rehearseGroup(session, {...input, releases: releases.map(release => ({...release, to: null}))}, signal),
 	'execute-group': (input, signal) => executeGroup(session, input, signal),
-	execute: ({clientDead, ...input}, signal) => executeGoal({...session, clientDead}, input, signal),
+	execute: ({clientDead, goal, plan}, signal) => executeAction({...session, clientDead}, goal, plan, signal),
 });

@@ -7,7 +7,6 @@ import {backupsScreen} from './backups/model.ts';
 import {BackupsView} from './backups/view.tsx';
 import {diffScreen} from './diff/model.ts';
 import {groupScreen} from './group/model.ts';
-import {GroupView} from './group/view.tsx';
 import {objectScreen} from './object/model.ts';
 import {pageScreen} from './page/model.ts';
 import {PageView} from './page/view.tsx';
@@ -23,7 +22,7 @@ import {RepairsView} from './repairs/view.tsx';
 const screens = {
 	backups: {...backupsScreen, view: BackupsView},
 	diff: {...diffScreen, view: TextScreenView},
-	group: {...groupScreen, view: GroupView},
+	group: {...groupScreen, view: PlanView},
 	object: {...objectScreen, view: TextScreenView},
 	page: {...pageScreen, view: PageView},
 	plan: {...planScreen, view: PlanView},

@@ -1,11 +1,10 @@
-import type {GroupAction, GroupOutcome, GroupPlan} from '../../core/group/types.ts';
+import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
+import type {GroupOutcome, GroupPlan} from '../../core/group/types.ts';
 import type {Problem, Result} from '../../core/problem/problem.ts';
 import type {ToldPlan} from '../../core/plan/tell-objects.ts';
 import type {HelmFound} from '../../core/helm/found.ts';
 import type {Plan} from '../../core/plan/types.ts';
-import type {WriteOutcome} from '../../core/plan/writes/outcome.ts';
 import type {RepairOffer} from '../../core/plan/repair/types.ts';
-import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
 import type {SideRow} from '../../core/drift/side-by-side.ts';
 import type {ToldBlock} from '../../core/drift/tell-block.ts';
@@ -22,7 +21,6 @@ import type {OwnBackup} from '../../core/report/own-backup.ts';
 import type {Triage} from '../../core/runbook/types.ts';
 import type {LedgerListing} from '../../ports/ledger-store.ts';
 import type {Step} from '../../ports/step.ts';
-import type {Goal} from './goal.ts';
 
 /** Which release a screen is about. */
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
@@ -68,17 +66,11 @@ export type ObjectText = {readonly address: string; readonly rows: readonly Side
 /** Two revisions side by side, in lines, redacted at their place. */
 export type DiffText = {readonly before: number | null; readonly after: number | null; readonly summary: string; readonly lines: readonly ToldLine[]};
 
-/** What came of a plan so far: one that Helm runs, or one of our own writes. */
-export type ActionOutcome = HelmOutcome | WriteOutcome;
-
 /** Several releases, what is to be done to them, and what the person accepts of each. */
 export type GroupAsked = {
-	readonly action: GroupAction;
+	readonly request: ActionRequest;
 	readonly releases: readonly ReleaseName[];
 	readonly withDependents: boolean;
-	readonly keepHistory: boolean;
-	/** Takes fields that others hold. */
-	readonly force: boolean;
 	/** Revisions that were shown before, by `NAMESPACE/NAME`. */
 	readonly chosen: ReadonlyMap<string, number>;
 	/** By `NAMESPACE/NAME`. */
@@ -106,13 +98,13 @@ export type Uses = {
 	/** What was saved before something was changed: of one release, or of all of this cluster. */
 	'list-backups': {readonly input: {readonly release: ReleaseName | null}; readonly value: readonly OwnBackup[]};
 	/** Plans what a goal is for, from what is there now. Nothing is changed. */
-	rehearse: {readonly input: {readonly release: ReleaseName; readonly goal: Goal; readonly acknowledge: readonly string[]; readonly clientDead: string | null}; readonly value: ToldPlan};
+	rehearse: {readonly input: {readonly release: ReleaseName; readonly goal: ActionRequest; readonly acknowledge: readonly string[]; readonly clientDead: string | null}; readonly value: ToldPlan};
 	/** Plans several releases as one decision. Nothing is changed. */
 	'rehearse-group': {readonly input: GroupAsked; readonly value: GroupPlan};
 	/** Runs a group that was shown and confirmed; aborting it stops between two releases. */
 	'execute-group': {readonly input: {readonly plan: GroupPlan}; readonly value: GroupOutcome};
 	/** Runs a plan that was shown and confirmed. */
-	execute: {readonly input: {readonly goal: Goal; readonly plan: Plan; readonly clientDead: string | null}; readonly value: ActionOutcome};
+	execute: {readonly input: {readonly goal: ActionRequest; readonly plan: Plan; readonly clientDead: string | null}; readonly value: ActionOutcome};
 };
 
 export type Use = keyof Uses;

@@ -1,24 +1,19 @@
+import {getAction, getGroupSupport, planAction} from '../../actions/registry.ts';
+import type {ActionRequest} from '../../actions/action.ts';
 import {alreadyAt, alreadyGone, chosenBefore} from '../../core/group/already.ts';
 import type {PastRun} from '../../core/group/past-run.ts';
-import type {GroupAction, GroupMember} from '../../core/group/types.ts';
-import type {PolicyFlags} from '../../core/policy/policy.ts';
-import type {Plan, StopReason} from '../../core/plan/types.ts';
+import type {GroupMember} from '../../core/group/types.ts';
+import type {StopReason} from '../../core/plan/types.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import type {Steps} from '../../ports/step.ts';
 import {inside, type Progress} from '../progress.ts';
-import {rehearseRollback} from '../rehearse-rollback.ts';
-import {rehearseUninstall} from '../rehearse-uninstall.ts';
 import type {Located} from './locate.ts';
 
 /** How each release of a group is rehearsed. */
 export type MemberInput = {
-	readonly action: GroupAction;
+	readonly request: ActionRequest;
 	/** Codes of stops that the person has read and accepts, of this release. */
 	readonly acknowledge: readonly string[];
-	readonly flags: PolicyFlags;
-	/** Whether an uninstall leaves the records; means nothing to a rollback. */
-	readonly keepHistory: boolean;
 	/** All releases of the group. */
 	readonly alongside: readonly string[];
 	readonly past: PastRun | null;
@@ -42,19 +37,6 @@ const unplanned = (message: string): StopReason => ({
 	acknowledged: false,
 });
 
-/** A release of a group, where it is to go to, and how. */
-type Asked = MemberInput & {readonly located: Located; readonly to: number | null};
-
-const rehearsal = (session: Session, {action, located: {namespace, name}, to, acknowledge, flags, keepHistory, alongside}: Asked, signal: AbortSignal): Steps<Plan> => {
-	const common = {
-		namespace,
-		name,
-		acknowledge,
-		flags,
-	};
-	return action === 'uninstall' ? rehearseUninstall(session, {...common, keepHistory, alongside}, signal) : rehearseRollback(session, {...common, to}, signal);
-};
-
 /** Names the release in what is being done, since several take turns. */
 const named = (release: string, progress: Progress): Progress => ({...progress, what: `${release}: ${progress.what}`});
 
@@ -66,9 +48,12 @@ A release that no revision can be recommended for is no problem of the group: it
 @yields Progress.
 */
 export async function * rehearseMember(session: Session, located: Located, input: MemberInput, signal: AbortSignal): AsyncGenerator<Progress, Result<Rehearsed>, void> {
-	const {release, history, missing} = located;
+	const {release, history, missing, namespace, name} = located;
+	const {request, acknowledge, alongside} = input;
+	const group = getGroupSupport(request.kind);
+	const hasRevision = getAction(request.kind).target === 'revision';
 	const past = input.past?.members.get(release) ?? null;
-	if (history === null || input.action === 'uninstall') {
+	if (history === null || group.removesRelease) {
 		const gone = past === null ? null : alreadyGone(history, past, input.past!.began);
 		if (gone !== null) {
 			return ok(skipped(past!.from, null, gone));
@@ -79,13 +64,18 @@ export async function * rehearseMember(session: Session, located: Located, input
 		return missing!;
 	}
 
-	const to = input.action === 'uninstall' ? null : located.to ?? (past === null ? null : chosenBefore(history, past));
+	// The history cannot show that such an action is done, so a resumed group relies on the journal.
+	if (!hasRevision && !group.removesRelease && past?.ended === 'succeeded') {
+		return ok(skipped(past.from, null, `it was ${group.verb.past} by the run that began at ${input.past!.began}`));
+	}
+
+	const to = hasRevision ? located.to ?? (past === null ? null : chosenBefore(history, past)) : null;
 	const there = to === null ? null : alreadyAt(history, to);
 	if (there !== null) {
 		return ok(skipped(history.believed.last, to, there));
 	}
 
-	const steps = inside(rehearsal(session, {...input, located, to}, signal));
+	const steps = inside(planAction(session, group.forMember(request, {to, alongside}), {namespace, name, acknowledge}, signal));
 	for (;;) {
 		const step = await steps.next();
 		if (!step.done) {

@@ -1,3 +1,4 @@
+import {getGroupSupport} from '../../../actions/registry.ts';
 import type {GroupPlan} from '../../../core/group/types.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
 import {matchesDigest, shortestDigest} from '../../../core/plan/digest.ts';
@@ -29,8 +30,9 @@ export const whyNotGroup = (plan: GroupPlan, confirmation: Confirmation | null):
 
 /** Asks the person to type the context where one of the releases is protected, the owners that they paused, and how many releases there are. Problem `declined` for anything else. */
 export const askForGroup = async (context: Pick<Context, 'ask' | 'output' | 'signal'>, plan: GroupPlan): Promise<Result<null>> => {
+	const [verb, ...particle] = getGroupSupport(plan.action).verb.base.split(' ');
 	const wrong = 'That is not what was to be typed.';
-	return typeToConfirm(context, {where: plan.where, deed: words(plan.action === 'rollback' ? 'roll them back' : 'uninstall them')}, [
+	return typeToConfirm(context, {where: plan.where, deed: context.output.line([verb, 'them', ...particle].join(' '))}, [
 		...plan.context === null ? [] : [{what: words('the name of the context'), text: plan.context, wrong}],
 		...plan.owners.map(text => ({what: words('the name of the owner that you paused'), text, wrong})),
 		{what: context.output.text(plan.confirm), text: plan.confirm, wrong},

@@ -30,7 +30,7 @@ const memberJson = ({reference, after, named, from, to, skip, reasons, plan}: Gr
 export const groupJson = ({action, members, digest, verdict, confirm, context, owners, notes, unavailable, resumes}: GroupPlan, how: How): ShownJson => {
 	const {output} = how;
 	return {
-		action: words(action),
+		action: output.name(action),
 		digest: output.name(digest),
 		verdict: words(verdict),
 		confirm: output.text(confirm),

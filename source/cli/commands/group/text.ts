@@ -1,4 +1,6 @@
-import {groupFacts} from '../../../core/group/ending.ts';
+import {getAction, getGroupSupport} from '../../../actions/registry.ts';
+import {capitalised} from '../../../core/plan/capitalised.ts';
+import {describeMemberPlan, groupFacts} from '../../../core/group/ending.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
 import {shortestDigest} from '../../../core/plan/digest.ts';
@@ -26,14 +28,6 @@ const head = [
 	{title: words('AFTER'), align: 'left', least: 12},
 ] as const;
 
-const planOf = ({from, to, skip}: GroupMember, {action}: GroupPlan): Shown => {
-	if (skip !== null) {
-		return words('nothing left');
-	}
-
-	return action === 'uninstall' ? words('uninstall') : shown`${from ?? unknown} to ${to ?? unknown}`;
-};
-
 const verdictCell = ({skip, reasons}: GroupMember) => {
 	if (skip !== null) {
 		return cell(words('skipped'), 'quiet');
@@ -45,7 +39,7 @@ const verdictCell = ({skip, reasons}: GroupMember) => {
 const order = async (plan: GroupPlan, output: Output): Promise<Shown> => table(head, plan.members.map((member, index) => [
 	cell(shown`${index + 1}`),
 	cell(output.text(member.release), 'strong'),
-	cell(planOf(member, plan)),
+	cell(output.line(describeMemberPlan(member, plan))),
 	verdictCell(member),
 	cell(member.after.length === 0 ? unknown : output.line(member.after.join(', '))),
 ]), output);
@@ -66,7 +60,7 @@ const summary = async (plan: GroupPlan, output: Output): Promise<Shown> => {
 	const left = leftIn(plan);
 	const title = left.length === 0
 		? words('Nothing is left to do')
-		: shown`${words(action === 'rollback' ? 'Roll back' : 'Uninstall')} ${output.text(confirm)}: ${words(verdict === 'go' ? 'GO' : 'STOP')}`;
+		: shown`${output.line(capitalised(getGroupSupport(action).verb.base))} ${output.text(confirm)}: ${words(verdict === 'go' ? 'GO' : 'STOP')}`;
 	return joinShown([
 		joinShown([
 			output.command(where),
@@ -87,7 +81,7 @@ export const groupText = async (plan: GroupPlan, {output, redactor}: How): Promi
 	return joinShown([
 		...left.flatMap((member, index) => member.plan === null
 			? []
-			: [shown`-- ${index + 1} of ${left.length}: ${output.text(member.release)} --\n${planText(member.plan, {output, redactor})}`]),
+			: [shown`-- ${index + 1} of ${left.length}: ${output.text(member.release)} --\n${planText(member.plan, getAction(plan.action).describePlan(member.plan).title, {output, redactor})}`]),
 		await summary(plan, output),
 	], words('\n\n'));
 };

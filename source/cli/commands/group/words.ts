@@ -1,12 +1,12 @@
-import type {GroupAction} from '../../../core/group/types.ts';
-import {flagNames, settingsOf} from '../../../core/policy/policy.ts';
+import type {Action} from '../../../actions/action.ts';
+import {parseGroupRequest} from '../../../actions/arguments.ts';
+import {listGroupActions} from '../../../actions/registry.ts';
 import {acknowledgeable} from '../../../core/plan/stops/stop.ts';
 import {fail, ok, type Result} from '../../../core/problem/problem.ts';
 import type {GroupInput, GroupRequest} from '../../../use-cases/rehearse-group.ts';
 import type {Context} from '../../command.ts';
 import {parseRelease, type NamedRelease} from '../../parse/release-name.ts';
 import {readConfirmation, type Confirmation} from '../plan/confirm.ts';
-import {readPolicyFor} from '../plan/policy.ts';
 
 /** What a person accepts of one release, by the name that they gave it. */
 type Accepted = {readonly namespace: string | null; readonly name: string; readonly code: string};
@@ -18,7 +18,7 @@ export type AskedGroup = Omit<GroupInput, 'acknowledge'> & {
 	readonly dryRun: boolean;
 };
 
-const readReleases = (words: readonly string[], action: GroupAction, namespace: string | null): Result<readonly GroupRequest[]> => {
+const readReleases = (words: readonly string[], action: Action, namespace: string | null): Result<readonly GroupRequest[]> => {
 	const requests: GroupRequest[] = [];
 	for (const word of words) {
 		const read = parseRelease(word, {namespace, revisions: true});
@@ -26,8 +26,8 @@ const readReleases = (words: readonly string[], action: GroupAction, namespace: 
 			return read;
 		}
 
-		if (action === 'uninstall' && read.value.revision !== null) {
-			return fail('usage', `"${word}" names a revision, and an uninstall takes the whole release.`, 'Write NAME or NAMESPACE/NAME.');
+		if (action.target !== 'revision' && read.value.revision !== null) {
+			return fail('usage', `"${word}" names a revision, but ${action.name} applies to the whole release.`, 'Write NAME or NAMESPACE/NAME.');
 		}
 
 		requests.push({namespace: read.value.namespace, name: read.value.name, to: read.value.revision});
@@ -60,33 +60,25 @@ const readAccepted = ({flags, options}: Pick<Context, 'flags' | 'options'>): Res
 	return ok(accepted);
 };
 
-const isAction = (word: string | undefined): word is GroupAction => word === 'rollback' || word === 'uninstall';
-
-/** A flag that says how Helm is run, and that this action has none of. */
-const strayFlag = ({flags}: Pick<Context, 'flags'>, action: GroupAction): string | null => {
-	if (action === 'rollback') {
-		return flags.given('keep-history') ? '--keep-history' : null;
-	}
-
-	const own = new Set<string>(settingsOf[action].map(name => flagNames[name]));
-	return settingsOf.rollback.map(name => flagNames[name]).find(flag => !own.has(flag) && flags.given(flag.slice(2))) ?? null;
-};
-
 /** Reads words and flags of `group`, and refuses what could not end well before anything is asked of a cluster. Problem `usage`. */
 export const readGroup = (context: Context): Result<AskedGroup> => {
 	const {words, flags, options} = context;
-	const [action, ...names] = words;
-	if (!isAction(action)) {
-		return fail('usage', action === undefined ? 'What is to be done to which releases?' : `"${action}" is nothing that is done to a group.`, 'Write `group rollback NAME…` or `group uninstall NAME…`.');
+	const [name, ...names] = words;
+	const actions = listGroupActions();
+	const action = actions.find(candidate => candidate.name === name);
+	if (action === undefined) {
+		return fail('usage', name === undefined ? 'What is to be done to which releases?' : `"${name}" is nothing that is done to a group.`, `Write ${actions.map(candidate => `\`group ${candidate.name} NAME…\``).join(' or ')}.`);
 	}
 
 	if (names.length === 0) {
-		return fail('usage', `Which releases are to be ${action === 'rollback' ? 'rolled back' : 'uninstalled'}?`, `Write \`group ${action} NAME…\`.`);
+		return fail('usage', `Which releases are to be ${action.group.verb.past}?`, `Write \`group ${name} NAME…\`.`);
 	}
 
-	const stray = strayFlag(context, action);
-	if (stray !== null) {
-		return fail('usage', action === 'rollback' ? `${stray} is of an uninstall; a rollback keeps the history by itself.` : `${stray} is of a rollback; an uninstall has no such thing.`);
+	for (const other of actions) {
+		const unsupported = other.group.flags.find(flag => flags.given(flag.name) && action.group.flags.every(own => own.name !== flag.name));
+		if (unsupported !== undefined) {
+			return fail('usage', `--${unsupported.name} applies to ${other.name}, not to ${name}.`, 'Remove the flag.');
+		}
 	}
 
 	const releases = readReleases(names, action, options.namespace);
@@ -94,9 +86,9 @@ export const readGroup = (context: Context): Result<AskedGroup> => {
 		return releases;
 	}
 
-	const policy = readPolicyFor(action, context);
-	if (!policy.ok) {
-		return policy;
+	const request = parseGroupRequest(action, flags);
+	if (!request.ok) {
+		return request;
 	}
 
 	const accepted = readAccepted(context);
@@ -107,13 +99,11 @@ export const readGroup = (context: Context): Result<AskedGroup> => {
 	const confirmation = readConfirmation(context);
 	return confirmation.ok
 		? ok({
-			action,
+			request: request.value,
 			releases: releases.value,
 			withDependents: flags.yes('with-dependents'),
-			keepHistory: flags.yes('keep-history'),
 			chosen: new Map(),
 			acknowledge: accepted.value,
-			flags: policy.value,
 			confirmation: confirmation.value,
 			dryRun: flags.yes('dry-run'),
 		})

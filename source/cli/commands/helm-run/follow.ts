@@ -1,5 +1,5 @@
-import {helmIsDoing, interruptionLeaves} from '../../../core/plan/helm-words.ts';
-import type {HelmOutcome} from '../../../core/plan/outcome.ts';
+import {describeWatch, type ActionOutcome} from '../../../actions/action.ts';
+import {describeHelmRun} from '../../../actions/registry.ts';
 import type {Plan} from '../../../core/plan/types.ts';
 import type {Result} from '../../../core/problem/problem.ts';
 import {shown, words} from '../../../core/text/shown.ts';
@@ -8,14 +8,14 @@ import type {Context} from '../../command.ts';
 import {historiesText} from '../plan/histories.ts';
 
 /** How a run ended, and the last that was known of it, which a Problem does not hold. */
-export type Executed<P extends Plan> = {readonly result: Result<HelmOutcome<P>>; readonly last: HelmOutcome<P> | null};
+export type Executed = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
 
 /**
 Lets progress pass and hands partial values over.
 
 @yields Progress.
 */
-async function * tapped<P extends Plan>(steps: Steps<HelmOutcome<P>>, seen: (outcome: HelmOutcome<P>) => Promise<void>): Steps<HelmOutcome<P>> {
+async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutcome) => Promise<void>): Steps<ActionOutcome> {
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
@@ -37,9 +37,9 @@ async function * tapped<P extends Plan>(steps: Steps<HelmOutcome<P>>, seen: (out
 }
 
 /** What is said while nothing else is: Helm may be silent for minutes. */
-const progressOf = ({phase, plan, watch}: HelmOutcome): Step<never> | null => {
+const progressOf = ({phase, plan, watch}: ActionOutcome): Step<never> | null => {
 	if (phase === 'run') {
-		return {kind: 'progress', what: helmIsDoing(plan), done: 0, total: null};
+		return {kind: 'progress', what: describeHelmRun(plan).progress, done: 0, total: null};
 	}
 
 	return phase === 'watch' && watch !== null
@@ -53,7 +53,7 @@ Ctrl-C while Helm runs does not reach Helm, which is in a session of its own: th
 Without a terminal Helm is left to end. A second Ctrl-C ends us and leaves Helm running.
 */
 const whileHelmRuns = async ({ask, output}: Context, plan: Plan, ended: AbortSignal): Promise<boolean> => {
-	output.remark(shown`Helm is still running. ${output.line(interruptionLeaves(plan))}`);
+	output.remark(shown`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`);
 	const answer = await ask(words('Type interrupt to interrupt Helm, or press Enter to go on waiting. Ctrl-C again leaves Helm running and ends helm-triage:'), ended);
 	if (answer?.trim() === 'interrupt') {
 		return true;
@@ -66,38 +66,36 @@ const whileHelmRuns = async ({ask, output}: Context, plan: Plan, ended: AbortSig
 	return false;
 };
 
-/** Follows a plan that Helm runs from the command line: Helm's lines as they come, and Ctrl-C asked about while Helm runs. */
-export const followHelm = async <P extends Plan>(context: Context, run: (signal: AbortSignal) => Steps<HelmOutcome<P>>): Promise<Executed<P>> => {
+/** Follows a running plan from the command line: Helm's lines as they come, and Ctrl-C asked about while Helm runs. */
+export const followRun = async (context: Context, run: (signal: AbortSignal) => Steps<ActionOutcome>): Promise<Executed> => {
 	const {output, format, signal} = context;
 	const interruption = new AbortController();
 	const helmEnded = new AbortController();
-	let last: HelmOutcome<P> | null = null;
+	let last = null as ActionOutcome | null;
 	let printed = 0;
 	let isTold = false;
-	const seen = async (outcome: HelmOutcome<P>): Promise<void> => {
+	const seen = async (outcome: ActionOutcome): Promise<void> => {
 		last = outcome;
 		if (outcome.phase !== 'backup' && outcome.phase !== 'run') {
 			helmEnded.abort();
 		}
 
-		if (format === 'json') {
-			return;
-		}
+		if (format !== 'json' && 'output' in outcome) {
+			const fresh = outcome.output.total - printed;
+			printed = outcome.output.total;
+			for (const line of fresh > 0 ? outcome.output.lines.slice(-fresh) : []) {
+				output.print(shown`helm | ${output.text(line)}`);
+			}
 
-		const fresh = outcome.output.total - printed;
-		printed = outcome.output.total;
-		for (const line of fresh > 0 ? outcome.output.lines.slice(-fresh) : []) {
-			output.print(shown`helm | ${output.text(line)}`);
-		}
-
-		if (outcome.after !== null && !isTold) {
-			isTold = true;
-			const histories = await historiesText(outcome, output);
-			output.print(histories);
+			if (outcome.after !== null && !isTold) {
+				isTold = true;
+				const histories = await historiesText(outcome, output);
+				output.print(histories);
+			}
 		}
 
 		if (outcome.phase === 'watch' && outcome.watch?.passed === 0) {
-			output.remark(shown`Helm has ended. The records are watched for ${outcome.watch.total} s more, for a late write of the client that held the lock; Ctrl-C skips it.`);
+			output.remark(shown`${output.line(describeWatch(outcome))} Watching for ${outcome.watch.total}s; Ctrl-C or --watch-for 0 skips this.`);
 		}
 	};
 
@@ -119,5 +117,10 @@ export const followHelm = async <P extends Plan>(context: Context, run: (signal:
 	const result = await output.drain(tapped(run(interruption.signal), seen));
 	helmEnded.abort();
 	signal.removeEventListener('abort', listener);
-	return {result, last};
+	const outcome = result.ok ? result.value : last;
+	if (format !== 'json' && outcome !== null && outcome.after !== null && outcome.plan.steps.some(({patch}) => patch?.subject === 'record')) {
+		output.print(await historiesText(outcome, output));
+	}
+
+	return {result, last: outcome};
 };

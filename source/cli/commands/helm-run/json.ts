@@ -1,4 +1,5 @@
-import type {HelmOutcome, LeftObject} from '../../../core/plan/outcome.ts';
+import type {ActionOutcome} from '../../../actions/action.ts';
+import type {LeftObject} from '../../../core/plan/outcome.ts';
 import type {Output} from '../../output/output.ts';
 import type {ShownJson} from '../../output/shown-json.ts';
 import {historyJson} from '../history/json.ts';
@@ -9,19 +10,22 @@ const leftJson = ({address, deletedAt, finalizers}: LeftObject, output: Output):
 	finalizers: finalizers.map(output.name),
 });
 
-/** How a run of Helm went: what it wrote, what others wrote, Helm's output, the history before and after, and what was to go and is still there. */
-export const outcomeJson = ({revision, exitCode, signal, backup, backupId, output: printed, outputFile, before, after, strangers, watch, left, facts}: HelmOutcome, output: Output): ShownJson => ({
-	revision,
-	exitCode,
-	signal: signal === null ? null : output.text(signal),
-	backup: backup === null ? null : output.command(backup),
-	backupId: backupId === null ? null : output.command(backupId),
-	output: printed.lines.map(output.text),
-	outputFile: outputFile === null ? null : output.command(outputFile),
-	before: historyJson(before, null, output),
-	after: after === null ? null : historyJson(after, null, output),
-	strangers: strangers.map(stranger => ({revision: stranger.revision, what: output.text(stranger.what)})),
-	watched: watch === null ? null : {seconds: watch.passed, skipped: watch.skipped},
-	left: left === null ? null : left.map(object => leftJson(object, output)),
-	facts: facts.map(output.text),
-});
+/** The result of an action: what it wrote, concurrent writes, and the history before and after. */
+export const outcomeJson = (outcome: ActionOutcome, output: Output): ShownJson => {
+	const {backup, backupId, before, after, strangers, watch, facts} = outcome;
+	const isHelm = 'output' in outcome;
+	return {
+		...isHelm && {revision: outcome.revision, exitCode: outcome.exitCode, signal: outcome.signal === null ? null : output.text(outcome.signal)},
+		backup: backup === null ? null : output.command(backup),
+		backupId: backupId === null ? null : output.command(backupId),
+		...isHelm
+			? {output: outcome.output.lines.map(output.text), outputFile: outcome.outputFile === null ? null : output.command(outcome.outputFile)}
+			: {written: outcome.written.map(output.text)},
+		before: historyJson(before, null, output),
+		after: after === null ? null : historyJson(after, null, output),
+		strangers: strangers.map(stranger => ({revision: stranger.revision, what: output.text(stranger.what)})),
+		watched: watch === null ? null : {seconds: watch.passed, skipped: watch.skipped},
+		...isHelm && {left: outcome.left?.map(object => leftJson(object, output)) ?? null},
+		facts: facts.map(output.text),
+	};
+};

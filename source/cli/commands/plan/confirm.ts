@@ -4,7 +4,7 @@ import {acknowledgeable, stopCodes} from '../../../core/plan/stops/stop.ts';
 import {ownersToName} from '../../../core/plan/owners-to-name.ts';
 import type {Plan} from '../../../core/plan/types.ts';
 import {fail, ok, type Result} from '../../../core/problem/problem.ts';
-import {shown, words, type Shown} from '../../../core/text/shown.ts';
+import {shown} from '../../../core/text/shown.ts';
 import type {Context} from '../../command.ts';
 import {typeToConfirm, type Wanted} from './type-to-confirm.ts';
 
@@ -74,28 +74,11 @@ export const checkConfirmation = ({name, digest, context}: Confirmation, plan: P
 		: fail('moved', `The plan is not the one that was confirmed: its digest is ${plan.digest.slice(0, shortestDigest)} now.`, 'Cluster, records or objects moved since, or other flags were given. Look at the new plan with --dry-run. Nothing was run.');
 };
 
-/** What the person confirms, as the end of a sentence. */
-const goal = ({action, to, policy, steps}: Plan): Shown => {
-	if (action === 'rollback' && to !== null) {
-		return shown`roll back to ${to}`;
-	}
-
-	if (action === 'repair' && steps.some(({patch}) => patch?.subject === 'object')) {
-		return words('write the objects');
-	}
-
-	if (action === 'adopt' || action === 'let-go') {
-		return words(action === 'adopt' ? 'adopt the objects' : 'let the objects go');
-	}
-
-	return action === 'uninstall' && policy !== null ? words('uninstall it') : words(action === 'undo' ? 'put the records back' : 'write the records');
-};
-
 /** Asks the person to type the context where it is protected, the owners that they paused, and the release. Problem `declined` for anything else. */
-export const askConfirmation = async (context: Pick<Context, 'ask' | 'output' | 'signal'>, plan: Plan): Promise<Result<null>> => {
+export const askConfirmation = async (context: Pick<Context, 'ask' | 'output' | 'signal'>, plan: Plan, purpose: string): Promise<Result<null>> => {
 	const named = (what: string, text: string): Wanted => ({what: shown`the name of the ${context.output.text(what)}`, text, wrong: `That is not the name of the ${what}.`});
 	const guarded = contextToConfirm(plan);
-	return typeToConfirm(context, {where: plan.where, deed: goal(plan)}, [
+	return typeToConfirm(context, {where: plan.where, deed: context.output.line(purpose)}, [
 		...guarded === null ? [] : [named('context', guarded)],
 		...ownersToName(plan).map(owner => named('owner that you paused', owner)),
 		named('release', plan.release.name),

@@ -1,5 +1,4 @@
-import type {Flag} from '../../command.ts';
-import {valued, yes} from '../../parse/flag.ts';
+import {valued, yes, type Flag} from '../../../core/command/flags.ts';
 
 /** The flags of every command that acts: to stop after the plan, to confirm in a script, and to accept what speaks against it. */
 export const planFlags: readonly Flag[] = [

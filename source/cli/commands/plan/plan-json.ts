@@ -91,7 +91,7 @@ export const planJson = (plan: Plan, how: How): ShownJson => {
 	const {output} = how;
 	const {action, release, from, to, cluster, digest, verdict, reasons, unavailable, steps, objects, hooks, prunes, method, images, policy, notes, protectedContext} = plan;
 	return {
-		action: words(action),
+		action: output.name(action),
 		release: releaseJson(release, output),
 		from,
 		to,

@@ -62,36 +62,11 @@ const stepLines = ({title, command, patch, effect, reverse}: PlanStep, index: nu
 	...indent(wrap(shown`undo: ${output.text(reverse)}`, planWidth(output) - 5), repeatShown(words(' '), 5)),
 ];
 
-/** What a plan does, in a few words. */
-const titleOf = ({action, from, to, steps, policy}: Plan): Shown => {
-	const revision = from === null ? words('') : shown` ${from}`;
-	if (action === 'rollback') {
-		return shown`Roll back ${from === null ? words('') : shown`from ${from} `}to ${to ?? words('?')}`;
-	}
-
-	if (action === 'repair') {
-		const what = words(steps.some(({patch}) => patch?.subject === 'object') ? 'live objects' : 'the records');
-		return shown`Repair ${what}${from === null ? words('') : shown`, revision ${from}`}`;
-	}
-
-	if (action === 'uninstall') {
-		return policy === null ? shown`Take back the uninstall of revision${revision}` : shown`Uninstall, from revision${revision}`;
-	}
-
-	if (action === 'adopt' || action === 'let-go') {
-		return words(action === 'adopt' ? 'Adopt objects' : 'Let objects go');
-	}
-
-	const patches = steps.flatMap(({patch}) => patch === null ? [] : [patch]);
-	const what = patches.some(({subject}) => subject === 'object') ? 'object' : 'record';
-	return action === 'undo' ? shown`Put back ${words(patches.length === 1 ? `one ${what}` : `the ${what}s`)}` : shown`End the lock of revision${revision}`;
-};
-
 /** The plan as text, with where it acts in its first line. Commands stand on lines of their own and are never wrapped. */
-export const planText = (plan: Plan, how: How): Shown => {
+export const planText = (plan: Plan, title: string, how: How): Shown => {
 	const {output} = how;
 	const {policy, verdict, digest, reasons, unavailable, steps, objects, hooks, prunes, notes, where} = plan;
-	const head = shown`${titleOf(plan)}: ${words(verdict === 'go' ? 'GO' : 'STOP')}`;
+	const head = shown`${output.line(title)}: ${words(verdict === 'go' ? 'GO' : 'STOP')}`;
 	return joinShown([
 		joinShown([
 			output.command(where),

@@ -1,5 +1,7 @@
+import type {ExitCode} from '../../../core/problem/problem.ts';
+import type {Context} from '../../command.ts';
 import {joinShown, shownNumber, words, type Shown} from '../../../core/text/shown.ts';
-import type {DescribedBackup} from '../../../use-cases/describe-backups.ts';
+import {describeBackups, type DescribedBackup} from '../../../use-cases/describe-backups.ts';
 import type {Output} from '../../output/output.ts';
 import type {ShownJson} from '../../output/shown-json.ts';
 import {cell, table} from '../../output/table.ts';
@@ -17,7 +19,7 @@ const unknown = words('·');
 const mayBePutBack = ({plan}: DescribedBackup): Shown => plan === null ? words('by hand: what it was made for cannot be read') : words(plan.writes.length === 0 ? 'no: Helm wrote' : 'while the records are as they were left');
 
 /** The backups as a table, the newest first. */
-export const backupsText = async (backups: readonly DescribedBackup[], output: Output): Promise<Shown> => backups.length === 0
+const backupsText = async (backups: readonly DescribedBackup[], output: Output): Promise<Shown> => backups.length === 0
 	? words('No records were saved yet: nothing was changed by helm-triage on this machine.')
 	: joinShown([await table(head, backups.map(backup => [
 		cell(output.command(backup.id), 'strong'),
@@ -28,7 +30,7 @@ export const backupsText = async (backups: readonly DescribedBackup[], output: O
 	]), output)], words('\n'));
 
 /** The backups as data. */
-export const backupsJson = (backups: readonly DescribedBackup[], output: Output): ShownJson => ({
+const backupsJson = (backups: readonly DescribedBackup[], output: Output): ShownJson => ({
 	backups: backups.map(({id, plan, records}) => ({
 		id: output.command(id),
 		action: plan === null ? null : output.name(plan.action),
@@ -38,3 +40,19 @@ export const backupsJson = (backups: readonly DescribedBackup[], output: Output)
 		writes: plan === null ? null : plan.writes.map(({object}) => output.text(object)),
 	})),
 });
+
+export const showBackups = async ({output, open, format}: Context): Promise<ExitCode> => {
+	const session = await open();
+	const backups = session.ok ? await describeBackups(session.value) : session;
+	if (!backups.ok) {
+		return output.problem(backups.problem);
+	}
+
+	if (format === 'json') {
+		output.json(backupsJson(backups.value, output));
+	} else {
+		output.print(await backupsText(backups.value, output));
+	}
+
+	return 0;
+};

@@ -1,16 +1,18 @@
+import {getGroupSupport} from '../../../actions/registry.ts';
+import {initialFlow} from '../plan/flow.ts';
 import {toned} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {groupBindings} from './bindings.ts';
 import {type GroupModel, selectGroup} from './select.ts';
-import {type GroupState, initialGroup, whyNotLeave} from './state.ts';
+import {type GroupState, whyNotLeave} from './state.ts';
 import {updateGroup} from './update.ts';
 
-export const groupScreen: Screen<GroupState, GroupModel, Pick<GroupState, 'action' | 'releases'>> = {
-	open: ({action, releases}) => initialGroup(action, releases),
+export const groupScreen: Screen<GroupState, GroupModel, Pick<GroupState, 'goal' | 'releases'>> = {
+	open: ({goal, releases}) => ({...initialFlow, kind: 'group', goal, releases, withDependents: false, chosen: new Map(), stopping: false}),
 	update: updateGroup,
 	select: selectGroup,
 	bindings: groupBindings,
 	helpTitle: ({startedAt}) => startedAt === null ? 'a group of releases' : 'the run of a group',
-	header: ({action, plan}) => ({crumbs: ['group'], title: toned(action === 'rollback' ? 'roll back a group' : 'uninstall a group', 'accent'), loading: plan}),
+	header: ({goal, plan}) => ({crumbs: ['group'], title: toned(`${getGroupSupport(goal.kind).verb.base} a group`, 'accent'), loading: plan}),
 	busyReason: whyNotLeave,
 };

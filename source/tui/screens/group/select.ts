@@ -1,49 +1,20 @@
+import {getGroupSupport} from '../../../actions/registry.ts';
+import {hasStarted} from '../plan/flow.ts';
+import {describeMemberPlan} from '../../../core/group/ending.ts';
+import type {PlanLineModel, PlanModel, PlannedModel} from '../plan/select.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupPlan} from '../../../core/group/types.ts';
 import {joinAnd} from '../../../core/ledger/words.ts';
 import {standingReasons} from '../../../core/plan/reasons.ts';
 import {tellPlanned} from '../../../core/plan/tell-objects.ts';
 import {counted} from '../../../core/text/plural.ts';
-import type {Glyph, Tone} from '../../state/model.ts';
-import {
-	goVerdict,
-	type RehearsedModel,
-	rehearsedModel,
-	saidOfRehearsal,
-	stopWords,
-	type Verdict,
-} from '../../state/rehearsed.ts';
+import type {Tone} from '../../state/model.ts';
+import {goVerdict, rehearsedModel, saidOfRehearsal, stopWords, type Verdict} from '../../state/rehearsed.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
-import type {SaidModel} from '../../state/text-model.ts';
-import {type GroupRunModel, selectGroupRun} from './run/select.ts';
-import {
-	groupLines,
-	type GroupLine,
-	type GroupState,
-	hasStarted,
-} from './state.ts';
+import {selectGroupRun} from './run/select.ts';
+import {groupLines, type GroupLine, type GroupState} from './state.ts';
 
-export type GroupLineModel =
-	| {readonly kind: 'member'; readonly number: string; readonly release: string; readonly deed: string; readonly verdict: string; readonly tone: Tone; readonly after: string; readonly current: boolean}
-	| {readonly kind: 'reason'; readonly tone: Tone; readonly glyph: Glyph; readonly text: string; readonly current: boolean}
-	| {readonly kind: 'note'; readonly text: string; readonly current: boolean};
-
-export type GroupPlannedModel = RehearsedModel & {
-	readonly where: string;
-	readonly lines: readonly GroupLineModel[];
-	/** More of what is under the cursor. */
-	readonly detail: readonly string[];
-};
-
-export type GroupModel = {readonly kind: 'group'; readonly body: GroupPlannedModel | GroupRunModel | SaidModel};
-
-const deedOf = ({skip, from, to}: GroupMember, {action}: GroupPlan): string => {
-	if (skip !== null) {
-		return 'nothing left';
-	}
-
-	return action === 'rollback' ? `${from ?? '·'} to ${to ?? '·'}` : 'uninstall';
-};
+export type GroupModel = Pick<PlanModel, 'body'> & {readonly kind: 'group'};
 
 const verdictOf = ({skip, reasons}: GroupMember): {readonly verdict: string; readonly tone: Tone} => {
 	if (skip !== null) {
@@ -53,20 +24,20 @@ const verdictOf = ({skip, reasons}: GroupMember): {readonly verdict: string; rea
 	return standingReasons({reasons}).length > 0 ? {verdict: 'stop', tone: 'bad'} : {verdict: 'go', tone: 'fine'};
 };
 
-const lineModel = (line: GroupLine, plan: GroupPlan, current: boolean): GroupLineModel => {
+const lineModel = (line: GroupLine, plan: GroupPlan, current: boolean): PlanLineModel => {
 	switch (line.kind) {
 		case 'member': {
 			const {member, number} = line;
 			const {verdict, tone} = verdictOf(member);
 			return {
-				kind: 'member', number: String(number), release: member.release, deed: deedOf(member, plan), verdict, tone, after: member.after.length === 0 ? '' : `after ${joinAnd(member.after)}`, current,
+				kind: 'member', number: String(number), release: member.release, deed: describeMemberPlan(member, plan), verdict, tone, after: member.after.length === 0 ? '' : `after ${joinAnd(member.after)}`, current,
 			};
 		}
 
 		case 'reason': {
 			const {code, object, message, acknowledged} = line.reason;
 			return {
-				kind: 'reason', tone: acknowledged ? 'quiet' : 'bad', glyph: acknowledged ? 'attention' : 'broken', text: `${code}: ${object === null ? '' : `${object}: `}${message}${acknowledged ? ' (acknowledged)' : ''}`, current,
+				kind: 'member-reason', tone: acknowledged ? 'quiet' : 'bad', glyph: acknowledged ? 'attention' : 'broken', text: `${code}: ${object === null ? '' : `${object}: `}${message}${acknowledged ? ' (acknowledged)' : ''}`, current,
 			};
 		}
 
@@ -111,12 +82,13 @@ const headOf = (plan: GroupPlan): Verdict => {
 	return goVerdict(left.flatMap(({reasons}) => reasons).length, plan.unavailable);
 };
 
-const selectPlanned = (state: GroupState, plan: GroupPlan, {now}: Surroundings): GroupPlannedModel => {
+const selectPlanned = (state: GroupState, plan: GroupPlan, {now}: Surroundings): PlannedModel => {
 	const lines = groupLines(plan);
 	const cursor = Math.min(state.cursor, Math.max(lines.length - 1, 0));
 	return {
 		...rehearsedModel(state.plan, plan.digest, headOf(plan), now),
-		where: `${plan.where}: ${plan.action === 'rollback' ? 'roll back' : 'uninstall'}`,
+		where: `${plan.where}: ${getGroupSupport(plan.action).verb.base}`,
+		counts: null,
 		lines: lines.map((line, index) => lineModel(line, plan, index === cursor)),
 		detail: [...plan.unavailable === null ? [] : [plan.unavailable.message], ...detailOf(lines[cursor])],
 	};

@@ -1,37 +1,20 @@
+import {type FlowState, hasStarted} from '../plan/flow.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
-import type {GroupAction, GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
+import type {GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
 import type {StopReason} from '../../../core/plan/types.ts';
 import type {GroupAsked, ReleaseName} from '../../state/effect.ts';
-import {type Loading, notLoaded} from '../../state/loading.ts';
 import {takenFields} from '../../state/taken-fields.ts';
 
 /** An action on several releases: rehearsed, planned as one, run, and what came of each. */
-export type GroupState = {
+export type GroupState = FlowState<GroupPlan, GroupOutcome, GroupAsked['acknowledge'][number]> & {
 	readonly kind: 'group';
-	readonly action: GroupAction;
-	/** As they were marked. */
 	readonly releases: readonly ReleaseName[];
 	readonly withDependents: boolean;
-	readonly keepHistory: boolean;
-	/** Whether fields that others hold are taken. */
-	readonly force: boolean;
-	/** Stops that the person has acknowledged, each of one release. */
-	readonly acknowledged: GroupAsked['acknowledge'];
 	/** The revisions that were shown first: a second rehearsal keeps to them, or it would go on from what was done here. */
 	readonly chosen: ReadonlyMap<string, number>;
-	readonly plan: Loading<GroupPlan>;
-	readonly cursor: number;
-	readonly run: Loading<GroupOutcome>;
-	/** Our clock when the run was started; null before. */
-	readonly startedAt: number | null;
 	/** Whether the person asked it to stop; the run itself says so only when it gets on. */
 	readonly stopping: boolean;
 };
-
-/** Opens a group. */
-export const initialGroup = (action: GroupAction, releases: readonly ReleaseName[]): GroupState => ({
-	kind: 'group', action, releases, withDependents: false, keepHistory: false, force: false, acknowledged: [], chosen: new Map(), plan: notLoaded, cursor: 0, run: notLoaded, startedAt: null, stopping: false,
-});
 
 /** A line of the plan that the cursor can be on. */
 export type GroupLine =
@@ -48,9 +31,6 @@ export const groupLines = ({members, notes}: GroupPlan): readonly GroupLine[] =>
 	...notes.map((note): GroupLine => ({kind: 'note', note})),
 ];
 
-/** Whether the group was run from this screen. */
-export const hasStarted = ({startedAt}: GroupState): boolean => startedAt !== null;
-
 /** The line under the cursor; null without a plan. */
 export const lineAtCursor = ({plan, cursor}: GroupState): GroupLine | null => plan.value === null ? null : groupLines(plan.value)[cursor] ?? null;
 
@@ -66,8 +46,7 @@ export const reasonInHand = (state: GroupState): {readonly release: string; read
 	return chosen === undefined ? null : {release: line.member.release, code: chosen.code};
 };
 
-/** Whether the group can be rehearsed with fields of others taken, or without again. */
-export const mayForce = ({action, force, plan}: GroupState): boolean => action === 'rollback' && (force || plan.value?.members.some(({reasons}) => reasons.some(({code}) => code === 'conflict')) === true);
+export const blockersOf = ({plan}: GroupState): readonly StopReason[] => plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
 
 /** How many fields of others the group takes. */
 export const takenIn = ({members}: GroupPlan): number => members.flatMap(({plan}) => plan === null ? [] : takenFields(plan)).length;

@@ -1,3 +1,5 @@
+import {getGroupSupport} from '../../../actions/registry.ts';
+import {createUpdate, type Flow, followRun, hasStarted, replan, restart} from '../plan/flow.ts';
 import type {GroupPlan} from '../../../core/group/types.ts';
 import {counted} from '../../../core/text/plural.ts';
 import type {Verb} from '../../keys/table.ts';
@@ -6,17 +8,13 @@ import type {
 	EffectRequest,
 	ReleaseName,
 } from '../../state/effect.ts';
-import type {Intent} from '../../state/intent.ts';
-import {follow, notLoaded} from '../../state/loading.ts';
-import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
+import {follow} from '../../state/loading.ts';
+import {ask, next, type Outcome} from '../../state/outcome.ts';
 import {confirmSteps, type Question} from '../../state/question.ts';
-import {followRun} from '../../state/run.ts';
-import {moveCursor} from '../../state/scroll.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
 import {
 	groupLines,
 	type GroupState,
-	hasStarted,
+	blockersOf,
 	lineAtCursor,
 	reasonInHand,
 	takenIn,
@@ -25,19 +23,10 @@ import {
 
 type Next = Outcome<GroupState>;
 
-const rehearsal = ({action, releases, withDependents, keepHistory, force, acknowledged, chosen}: GroupState): EffectRequest => ({
+const planEffect = ({goal, releases, withDependents, acknowledged, chosen}: GroupState): EffectRequest => ({
 	use: 'rehearse-group', key: 'plan', mode: 'latest', input: {
-		action, releases, withDependents, keepHistory, force, chosen, acknowledge: acknowledged,
+		request: goal, releases, withDependents, chosen, acknowledge: acknowledged,
 	},
-});
-
-const rehearsed = (state: GroupState, ...intents: readonly Intent[]): Next => next(state, [rehearsal(state)], intents);
-
-/** Makes another group of it. What was acknowledged was said of the one before. */
-const instead = (state: GroupState, said: string): Next => rehearsed({...state, acknowledged: [], cursor: 0}, {kind: 'flash', tone: 'said', text: said});
-
-const rehearseAgain = (state: GroupState): Next => rehearsed({
-	...state, acknowledged: [], run: notLoaded, startedAt: null, stopping: false,
 });
 
 /** What must be typed before a group is run. */
@@ -46,7 +35,7 @@ const confirmation = (plan: GroupPlan): Question => {
 	const taken = takenIn(plan);
 	return {
 		id: 'confirm',
-		title: `${where}: ${action === 'rollback' ? 'roll back' : 'uninstall'}`,
+		title: `${where}: ${getGroupSupport(action).verb.base}`,
 		lines: [
 			...taken === 0 ? [] : [`${counted(taken, 'field')} of others ${taken === 1 ? 'is' : 'are'} taken by force.`],
 			`${context === null ? '' : 'This context is protected: type its name first. '}Type how many there are, and where: ${confirm}`,
@@ -62,16 +51,11 @@ const stopping: Question = {
 	steps: [{prompt: 'Type stop:', expected: 'stop'}],
 };
 
-const confirm = (state: GroupState): Next => {
-	const plan = state.plan.value;
-	return plan === null || whyNotRun(state) !== null ? next(state) : ask(state, {kind: 'ask', question: confirmation(plan)});
-};
-
 const acknowledge = (state: GroupState): Next => {
 	const reason = reasonInHand(state);
 	return reason === null
 		? next(state)
-		: rehearsed({...state, acknowledged: [...state.acknowledged, reason]}, {kind: 'flash', tone: 'said', text: `Acknowledged for ${reason.release}: ${reason.code}. The rehearsal is done again.`});
+		: replan(flow, {...state, acknowledged: [...state.acknowledged, reason]}, `Acknowledged for ${reason.release}: ${reason.code}. The rehearsal is done again.`);
 };
 
 /** The plan of one release, whole, as it would be alone. */
@@ -85,23 +69,13 @@ const openMember = (state: GroupState): Next => {
 	return ask(state, {
 		kind: 'open-plan',
 		release: {namespace, name},
-		goal: state.action === 'rollback' ? {kind: 'rollback', to, force: state.force} : {kind: 'uninstall', keep: state.keepHistory, noHooks: false},
+		goal: getGroupSupport(state.goal.kind).forMember(state.goal, {to, alongside: []}),
 		word: null,
 	});
 };
 
-const onVerb = (state: GroupState, verb: Verb, {height}: Surroundings): Next => {
-	const lines = state.plan.value === null ? [] : groupLines(state.plan.value);
-	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, lines.length, Math.max(height - 6, 1));
-	if (moved !== null) {
-		return next({...state, cursor: moved.cursor});
-	}
-
+const onVerb = (state: GroupState, verb: Verb): Next => {
 	switch (verb) {
-		case 'run': {
-			return confirm(state);
-		}
-
 		case 'open': {
 			return openMember(state);
 		}
@@ -112,29 +86,11 @@ const onVerb = (state: GroupState, verb: Verb, {height}: Surroundings): Next => 
 
 		case 'dependents': {
 			const turned = {...state, withDependents: !state.withDependents};
-			return instead(turned, turned.withDependents ? 'Rehearsed again with what depends on them.' : 'Rehearsed again without what depends on them.');
-		}
-
-		case 'force': {
-			const turned = {...state, force: !state.force};
-			return instead(turned, turned.force ? 'Rehearsed again with --force-conflicts: Enter opens a plan that names each field.' : 'Rehearsed again: fields of others are not taken.');
-		}
-
-		case 'keep-history': {
-			const turned = {...state, keepHistory: !state.keepHistory};
-			return instead(turned, turned.keepHistory ? 'Rehearsed again with --keep-history: the records stay.' : 'Rehearsed again: the records go.');
+			return restart(flow, turned, turned.withDependents ? 'Rehearsed again with what depends on them.' : 'Rehearsed again without what depends on them.');
 		}
 
 		case 'stop': {
 			return state.stopping ? next(state) : ask(state, {kind: 'ask', question: stopping});
-		}
-
-		case 'reload': {
-			return rehearseAgain(state);
-		}
-
-		case 'back': {
-			return ask(state, {kind: 'back'});
 		}
 
 		default: {
@@ -158,7 +114,7 @@ const onEffect = (state: GroupState, event: EffectEvent, now: number): Next => {
 	switch (event.use) {
 		case 'rehearse-group': {
 			const plan = follow(state.plan, event.report, now);
-			return next({...state, plan, chosen: chosenIn(state.chosen, plan.value), cursor: plan.value !== null && plan.value !== state.plan.value ? cursorFor(plan.value) : state.cursor});
+			return next({...state, plan, stopping: false, chosen: chosenIn(state.chosen, plan.value), cursor: plan.value !== null && plan.value !== state.plan.value ? cursorFor(plan.value) : state.cursor});
 		}
 
 		case 'execute-group': {
@@ -171,46 +127,37 @@ const onEffect = (state: GroupState, event: EffectEvent, now: number): Next => {
 	}
 };
 
-const onAnswer = (state: GroupState, question: string, now: number): Next => {
-	if (question === 'stop') {
-		return ask({...state, stopping: true}, {kind: 'stop', key: 'run'}, {kind: 'flash', tone: 'said', text: 'Nothing further is begun.'});
-	}
+const flow: Flow<GroupState, GroupPlan> = {
+	plan: planEffect,
+	execute: (_, plan) => ({use: 'execute-group', key: 'run', mode: 'exclusive', input: {plan}}),
+	lines: groupLines,
+	blockers: blockersOf,
+	whyNotRun,
+	confirmation,
+	onEvent(state, event, now) {
+		switch (event.kind) {
+			case 'verb': {
+				return onVerb(state, event.verb);
+			}
 
-	const plan = state.plan.value;
-	return question === 'confirm' && plan !== null && !hasStarted(state)
-		? next({...state, startedAt: now}, [{
-			use: 'execute-group', key: 'run', mode: 'exclusive', input: {plan},
-		}])
-		: next(state);
+			case 'effect': {
+				return onEffect(state, event.event, now);
+			}
+
+			case 'answer': {
+				return event.question === 'stop' ? ask({...state, stopping: true}, {kind: 'stop', key: 'run'}, {kind: 'flash', tone: 'said', text: 'Nothing further is begun.'}) : next(state);
+			}
+
+			case 'changed': {
+				// A member was changed from its own plan screen.
+				return hasStarted(state) ? next(state) : restart(flow, state);
+			}
+
+			default: {
+				return next(state);
+			}
+		}
+	},
 };
 
-/** What happens to a group. */
-export const updateGroup = (state: GroupState, event: ScreenEvent, surroundings: Surroundings): Next => {
-	switch (event.kind) {
-		case 'opened': {
-			return rehearsed(state);
-		}
-
-		case 'changed': {
-			// One of them was acted on alone, from its own plan.
-			return hasStarted(state) ? next(state) : rehearseAgain(state);
-		}
-
-		case 'verb': {
-			return onVerb(state, event.verb, surroundings);
-		}
-
-		case 'effect': {
-			return onEffect(state, event.event, surroundings.now);
-		}
-
-		case 'answer': {
-			return onAnswer(state, event.question, surroundings.now);
-		}
-
-		case 'filtered':
-		case 'resized': {
-			return next(state);
-		}
-	}
-};
+export const updateGroup = createUpdate(flow);

@@ -1,17 +1,18 @@
-import {goalWords} from '../../state/goal.ts';
+import {describeRequest} from '../../../actions/registry.ts';
+import {initialFlow} from './flow.ts';
 import {toned} from '../../state/model.ts';
 import {releaseCrumbs, type Screen} from '../../state/screen.ts';
 import {planBindings} from './bindings.ts';
 import {type PlanModel, selectPlan} from './select.ts';
-import {initialPlan, type PlanState, whyNotLeave} from './state.ts';
+import {type PlanState, whyNotLeave} from './state.ts';
 import {updatePlan} from './update.ts';
 
 export const planScreen: Screen<PlanState, PlanModel, Pick<PlanState, 'release' | 'goal' | 'word'>> = {
-	open: ({release, goal, word}) => initialPlan(release, goal, word),
+	open: ({release, goal, word}) => ({...initialFlow, kind: 'plan', release, goal, word}),
 	update: updatePlan,
 	select: selectPlan,
 	bindings: planBindings,
 	helpTitle: ({startedAt}) => startedAt === null ? 'a plan' : 'a run',
-	header: ({release, goal, plan}) => ({crumbs: releaseCrumbs(release), title: toned(goalWords(goal, plan.value?.to ?? null), 'accent'), loading: plan}),
+	header: ({release, goal, plan}) => ({crumbs: releaseCrumbs(release), title: toned(describeRequest(goal, release.name, plan.value).label, 'accent'), loading: plan}),
 	busyReason: whyNotLeave,
 };

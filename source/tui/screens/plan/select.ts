@@ -1,10 +1,12 @@
+import type {ActionRequest} from '../../../actions/action.ts';
+import {describeRequest, getAction} from '../../../actions/registry.ts';
+import {hasStarted} from './flow.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
 import {tellPlanned, type ToldPlan} from '../../../core/plan/tell-objects.ts';
 import type {Plan, PlannedObject} from '../../../core/plan/types.ts';
 import type {ToldRole} from '../../../core/print/told.ts';
 import {counted, plural} from '../../../core/text/plural.ts';
-import {type Goal, goalWords} from '../../state/goal.ts';
-import type {Tone} from '../../state/model.ts';
+import type {Glyph, Tone} from '../../state/model.ts';
 import {
 	goVerdict,
 	type RehearsedModel,
@@ -17,14 +19,11 @@ import type {Surroundings} from '../../state/surroundings.ts';
 import {takenFields} from '../../state/taken-fields.ts';
 import type {SaidModel} from '../../state/text-model.ts';
 import {type RunModel, selectRun} from './run/select.ts';
-import {
-	hasStarted,
-	type PlanLine,
-	planLines,
-	type PlanState,
-} from './state.ts';
+import {type PlanLine, planLines, type PlanState} from './state.ts';
 
 export type PlanLineModel =
+	| {readonly kind: 'member'; readonly number: string; readonly release: string; readonly deed: string; readonly verdict: string; readonly tone: Tone; readonly after: string; readonly current: boolean}
+	| {readonly kind: 'member-reason'; readonly tone: Tone; readonly glyph: Glyph; readonly text: string; readonly current: boolean}
 	| {readonly kind: 'reason'; readonly tone: Tone; readonly mark: string; readonly text: string; readonly object: string | null; readonly current: boolean}
 	| {readonly kind: 'object'; readonly tone: Tone; readonly change: string; readonly address: string; readonly why: string; readonly current: boolean}
 	| {readonly kind: 'field' | 'write'; readonly tone: Tone; readonly text: string; readonly current: boolean}
@@ -34,8 +33,8 @@ export type PlanLineModel =
 export type PlannedModel = RehearsedModel & {
 	readonly where: string;
 	readonly lines: readonly PlanLineModel[];
-	/** What happens to how many objects, and which hooks run. */
-	readonly counts: string;
+	/** What happens to how many objects, and which hooks run. Null for a group. */
+	readonly counts: string | null;
 	/** Why the line under the cursor stands there. */
 	readonly detail: readonly string[];
 };
@@ -145,7 +144,7 @@ const verdictOf = ({verdict, reasons, unavailable}: Plan): Verdict => verdict ==
 	: goVerdict(reasons.length, unavailable);
 
 /** What the plan does to which revision. */
-const deedOf = (goal: Goal, {from, to}: Plan): string => goal.kind === 'rollback' ? `${from === null ? '' : `from ${from} `}back to ${to ?? '?'}` : `${goalWords(goal, to)}${from === null ? '' : `: revision ${from}`}`;
+const deedOf = (goal: ActionRequest, plan: Plan): string => getAction(goal.kind).describePlan(plan).heading ?? `${describeRequest(goal, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
 
 const selectPlanned = (state: PlanState, plan: ToldPlan, {now}: Surroundings): PlannedModel => {
 	const lines = planLines(plan);

@@ -1,3 +1,5 @@
+import type {ActionOutcome} from '../../../actions/action.ts';
+import {type FlowState, hasStarted} from './flow.ts';
 import {tellPolicy} from '../../../core/plan/tell-policy.ts';
 import {changeKey, type ToldPlan} from '../../../core/plan/tell-objects.ts';
 import type {
@@ -7,30 +9,15 @@ import type {
 	StopReason,
 } from '../../../core/plan/types.ts';
 import {told, type ToldLine} from '../../../core/print/told.ts';
-import type {ActionOutcome, ReleaseName} from '../../state/effect.ts';
-import type {Goal} from '../../state/goal.ts';
-import {type Loading, notLoaded} from '../../state/loading.ts';
+import type {ReleaseName} from '../../state/effect.ts';
 import type {Word} from '../../state/word.ts';
 
 /** An action on a release: rehearsed, planned, run, and what came of it. */
-export type PlanState = {
+export type PlanState = FlowState<ToldPlan, ActionOutcome, string> & {
 	readonly kind: 'plan';
 	readonly release: ReleaseName;
-	readonly goal: Goal;
 	readonly word: Word | null;
-	/** Codes of stops that the person has acknowledged. */
-	readonly acknowledged: readonly string[];
-	readonly plan: Loading<ToldPlan>;
-	readonly cursor: number;
-	readonly run: Loading<ActionOutcome>;
-	/** Our clock when the run was started; null before. */
-	readonly startedAt: number | null;
 };
-
-/** Opens a plan. */
-export const initialPlan = (release: ReleaseName, goal: Goal, word: Word | null): PlanState => ({
-	kind: 'plan', release, goal, word, acknowledged: [], plan: notLoaded, cursor: 0, run: notLoaded, startedAt: null,
-});
 
 /** A line of the plan that the cursor can be on. */
 export type PlanLine =
@@ -92,16 +79,13 @@ export const undoOf = ({run: {value, busy}}: PlanState): string | null => {
 	return isOurs ? value.backupId : null;
 };
 
-/** Whether the plan was run from this screen. */
-export const hasStarted = ({startedAt}: PlanState): boolean => startedAt !== null;
-
 /** The line under the cursor; null without a plan. */
 export const lineAtCursor = (state: PlanState): PlanLine | null => state.plan.value === null ? null : planLines(state.plan.value)[state.cursor] ?? null;
 
 /** The stop that `a` acknowledges: the one under the cursor, else the only one there is. */
 export const reasonInHand = (state: PlanState): StopReason | null => {
 	const line = lineAtCursor(state);
-	const open = (state.plan.value?.reasons ?? []).filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
+	const open = blockersOf(state).filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
 	if (line?.kind === 'reason' && open.includes(line.reason)) {
 		return line.reason;
 	}
@@ -109,8 +93,7 @@ export const reasonInHand = (state: PlanState): StopReason | null => {
 	return open.length === 1 ? open[0]! : null;
 };
 
-/** Whether the plan can be rehearsed with fields of others taken, or without again. */
-export const mayForce = ({goal, plan}: PlanState): boolean => goal.kind === 'rollback' && (goal.force || plan.value?.reasons.some(({code}) => code === 'conflict') === true);
+export const blockersOf = ({plan}: PlanState): readonly StopReason[] => plan.value?.reasons ?? [];
 
 /** Why the plan cannot be run now; null when it can. */
 export const whyNotRun = (state: PlanState): string | null => {

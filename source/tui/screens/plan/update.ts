@@ -1,21 +1,23 @@
+import type {ActionRequest} from '../../../actions/action.ts';
+import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
+import {askToConfirm, createUpdate, type Flow, followRun, replan} from './flow.ts';
+import {joinAnd} from '../../../core/ledger/words.ts';
+import {counted} from '../../../core/text/plural.ts';
+import {takenFields} from '../../state/taken-fields.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
 import {contextToConfirm} from '../../../core/plan/context-to-confirm.ts';
 import {ownersToName} from '../../../core/plan/owners-to-name.ts';
 import type {ToldPlan} from '../../../core/plan/tell-objects.ts';
-import type {Plan} from '../../../core/plan/types.ts';
+import type {Plan, PlannedField} from '../../../core/plan/types.ts';
 import type {Verb} from '../../keys/table.ts';
 import type {EffectEvent, EffectRequest} from '../../state/effect.ts';
-import {type Goal, goalWords} from '../../state/goal.ts';
-import {copied, type Intent} from '../../state/intent.ts';
-import {follow, notLoaded} from '../../state/loading.ts';
-import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {followRun} from '../../state/run.ts';
-import {moveCursor} from '../../state/scroll.ts';
+import {copied} from '../../state/intent.ts';
+import {follow} from '../../state/loading.ts';
+import {ask, next, type Outcome} from '../../state/outcome.ts';
 import {confirmSteps, type Question} from '../../state/question.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
 import {askWord, otherLock} from '../../state/word.ts';
 import {
-	hasStarted,
+	blockersOf,
 	isDeed,
 	lineAtCursor,
 	planLines,
@@ -25,36 +27,31 @@ import {
 	undoOf,
 	whyNotRun,
 } from './state.ts';
-import {helmWords, takenWords} from './words.ts';
 
 type Next = Outcome<PlanState>;
 
-const rehearsal = ({release, goal, acknowledged, word}: PlanState): EffectRequest => ({
+const planEffect = ({release, goal, acknowledged, word}: PlanState): EffectRequest => ({
 	use: 'rehearse', key: 'plan', mode: 'latest', input: {
 		release, goal, acknowledge: acknowledged, clientDead: word?.reason ?? null,
 	},
 });
 
-/** Starts what was confirmed. */
-const execution = ({goal, word}: PlanState, plan: ToldPlan): EffectRequest => ({
-	use: 'execute', key: 'run', mode: 'exclusive', input: {goal, plan, clientDead: word?.reason ?? null},
-});
+const holderOf = ({owner}: PlannedField): string => owner?.words ?? owner?.manager ?? 'somebody';
 
-const rehearsed = (state: PlanState, ...intents: readonly Intent[]): Next => next(state, [rehearsal(state)], intents);
-
-/** What was acknowledged was about the plan before; another one is to be read again. */
-const rehearseAgain = (state: PlanState): Next => rehearsed({
-	...state, acknowledged: [], run: notLoaded, startedAt: null,
-});
+/** How many fields a forced apply takes from whom, in one sentence; null where it takes none. */
+const takenWords = (plan: Pick<Plan, 'objects'>): string | null => {
+	const taken = takenFields(plan);
+	return taken.length === 0 ? null : `By force it takes ${counted(taken.length, 'field')} from ${joinAnd([...new Set(taken.map(field => holderOf(field)))])}.`;
+};
 
 /** What must be typed before a plan is run. */
-const confirmation = (plan: Plan, goal: Goal): Question => {
-	const {release, where, to} = plan;
+const confirmation = (plan: Plan, goal: ActionRequest): Question => {
+	const {release, where} = plan;
 	const taken = takenWords(plan);
 	const context = contextToConfirm(plan);
 	return {
 		id: 'confirm',
-		title: `${where}: ${goalWords(goal, to)}`,
+		title: `${where}: ${describeRequest(goal, release.name, plan).label}`,
 		lines: [
 			...taken === null ? [] : [taken],
 			context === null ? 'Type the name of the release.' : 'This context is protected: type its name, then the name of the release.',
@@ -66,20 +63,15 @@ const confirmation = (plan: Plan, goal: Goal): Question => {
 const interruption = (plan: Plan): Question => ({
 	id: 'interrupt',
 	title: 'Interrupt Helm?',
-	lines: [`Helm gets no chance to finish: ${helmWords(plan).leaves}.`, 'Without an answer it goes on; Escape closes this.'],
+	lines: [`Helm gets no chance to finish: ${describeHelmRun(plan).interruptedDetail}.`, 'Without an answer it goes on; Escape closes this.'],
 	steps: [{prompt: 'Type interrupt:', expected: 'interrupt'}],
 });
-
-const confirm = (state: PlanState): Next => {
-	const plan = state.plan.value;
-	return plan === null || whyNotRun(state) !== null ? next(state) : ask(state, {kind: 'ask', question: confirmation(plan, state.goal)});
-};
 
 const acknowledge = (state: PlanState): Next => {
 	const code = reasonInHand(state)?.acknowledge ?? null;
 	return code === null
 		? next(state)
-		: rehearsed({...state, acknowledged: [...state.acknowledged, code]}, {kind: 'flash', tone: 'said', text: `Acknowledged: ${code}. The rehearsal is done again.`});
+		: replan(flow, {...state, acknowledged: [...state.acknowledged, code]}, `Acknowledged: ${code}. The rehearsal is done again.`);
 };
 
 const askClientDead = (state: PlanState): Next => {
@@ -98,53 +90,11 @@ const stopRun = (state: PlanState): Next => {
 	return ask(state, plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan) ? {kind: 'stop', key: 'run'} : {kind: 'ask', question: interruption(plan)});
 };
 
-/** Plans another goal in place of this one. What was acknowledged was said of the other plan. */
-const instead = (state: PlanState, goal: Goal, said: string): Next => rehearsed({...state, goal, acknowledged: []}, {kind: 'flash', tone: 'said', text: said});
-
-/** Plans the same rollback with fields of others taken, or without again. */
-const force = (state: PlanState): Next => {
-	if (state.goal.kind !== 'rollback') {
-		return next(state);
-	}
-
-	const goal = {...state.goal, force: !state.goal.force};
-	return instead(state, goal, goal.force ? 'Rehearsed again with --force-conflicts: each field that it takes is named.' : 'Rehearsed again: fields of others are not taken.');
-};
-
-/** Plans the same with what would go kept: the records of an uninstall, or objects that are adopted, at a later one. */
-const keep = (state: PlanState): Next => {
-	const {goal} = state;
-	switch (goal.kind) {
-		case 'uninstall': {
-			return instead(state, {...goal, keep: !goal.keep}, goal.keep ? 'Rehearsed again: the records go.' : 'Rehearsed again with --keep-history: the records stay.');
-		}
-
-		case 'adopt': {
-			return instead(state, {...goal, keep: !goal.keep}, goal.keep ? 'Rehearsed again: an uninstall takes the objects along.' : 'Rehearsed again with --keep: an uninstall leaves the objects.');
-		}
-
-		default: {
-			return next(state);
-		}
-	}
-};
-
-const onVerb = (state: PlanState, verb: Verb, {height}: Surroundings): Next => {
-	const plan = state.plan.value;
-	const lines = plan === null ? [] : planLines(plan);
-	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, lines.length, Math.max(height - 6, 1));
-	if (moved !== null) {
-		return next({...state, cursor: moved.cursor});
-	}
-
+const onVerb = (state: PlanState, verb: Verb): Next => {
 	switch (verb) {
-		case 'run': {
-			return confirm(state);
-		}
-
 		case 'open': {
 			const line = lineAtCursor(state);
-			return line?.kind === 'step' && isDeed(line.step) ? confirm(state) : next(state);
+			return line?.kind === 'step' && isDeed(line.step) ? askToConfirm(flow, state) : next(state);
 		}
 
 		case 'acknowledge': {
@@ -163,14 +113,6 @@ const onVerb = (state: PlanState, verb: Verb, {height}: Surroundings): Next => {
 			return stopRun(state);
 		}
 
-		case 'force': {
-			return force(state);
-		}
-
-		case 'keep-history': {
-			return keep(state);
-		}
-
 		case 'undo': {
 			const backup = undoOf(state);
 			return backup === null
@@ -182,14 +124,6 @@ const onVerb = (state: PlanState, verb: Verb, {height}: Surroundings): Next => {
 
 		case 'copy': {
 			return copy(state);
-		}
-
-		case 'reload': {
-			return rehearseAgain(state);
-		}
-
-		case 'back': {
-			return ask(state, {kind: 'back'});
 		}
 
 		default: {
@@ -206,12 +140,12 @@ const cursorFor = (plan: ToldPlan): number => {
 	return Math.max(stop === -1 ? run : stop, 0);
 };
 
-const onEffect = (state: PlanState, event: EffectEvent, {now}: Surroundings): Next => {
+const onEffect = (state: PlanState, event: EffectEvent, now: number): Next => {
 	switch (event.use) {
 		case 'rehearse': {
 			const plan = follow(state.plan, event.report, now);
 			return state.word !== null && plan.value !== null && plan.value.from !== state.word.revision
-				? rehearsed({...state, word: null}, {kind: 'flash', tone: 'wrong', text: otherLock(state.word)})
+				? {...replan(flow, {...state, word: null}), intents: [{kind: 'flash', tone: 'wrong', text: otherLock(state.word)}]}
 				: next({...state, plan, cursor: plan.value !== null && plan.value !== state.plan.value ? cursorFor(plan.value) : state.cursor});
 		}
 
@@ -225,44 +159,37 @@ const onEffect = (state: PlanState, event: EffectEvent, {now}: Surroundings): Ne
 	}
 };
 
-const onAnswer = (state: PlanState, question: string, texts: readonly string[], now: number): Next => {
-	if (question === 'client-dead') {
-		const revision = state.plan.value?.from ?? null;
-		return rehearsed({...state, word: revision === null ? null : {revision, reason: texts[0] ?? ''}});
-	}
+const flow: Flow<PlanState, ToldPlan> = {
+	plan: planEffect,
+	execute: ({goal, word}, plan) => ({use: 'execute', key: 'run', mode: 'exclusive', input: {goal, plan, clientDead: word?.reason ?? null}}),
+	lines: planLines,
+	blockers: blockersOf,
+	whyNotRun,
+	confirmation,
+	onEvent(state, event, now) {
+		switch (event.kind) {
+			case 'verb': {
+				return onVerb(state, event.verb);
+			}
 
-	if (question === 'interrupt') {
-		return ask(state, {kind: 'stop', key: 'run'});
-	}
+			case 'effect': {
+				return onEffect(state, event.event, now);
+			}
 
-	const plan = state.plan.value;
-	const started = question === 'confirm' && plan !== null && !hasStarted(state) ? execution(state, plan) : null;
-	return started === null ? next(state) : next({...state, startedAt: now}, [started]);
+			case 'answer': {
+				if (event.question === 'client-dead') {
+					const revision = state.plan.value?.from ?? null;
+					return replan(flow, {...state, word: revision === null ? null : {revision, reason: event.texts[0] ?? ''}});
+				}
+
+				return event.question === 'interrupt' ? ask(state, {kind: 'stop', key: 'run'}) : next(state);
+			}
+
+			default: {
+				return next(state);
+			}
+		}
+	},
 };
 
-/** What happens to a plan. */
-export const updatePlan = (state: PlanState, event: ScreenEvent, surroundings: Surroundings): Next => {
-	switch (event.kind) {
-		case 'opened': {
-			return rehearsed(state);
-		}
-
-		case 'verb': {
-			return onVerb(state, event.verb, surroundings);
-		}
-
-		case 'effect': {
-			return onEffect(state, event.event, surroundings);
-		}
-
-		case 'answer': {
-			return onAnswer(state, event.question, event.texts, surroundings.now);
-		}
-
-		case 'filtered':
-		case 'resized':
-		case 'changed': {
-			return next(state);
-		}
-	}
-};
+export const updatePlan = createUpdate(flow);

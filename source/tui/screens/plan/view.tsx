@@ -5,9 +5,9 @@ import {PlannedView} from './planned/view.tsx';
 import {RunView} from './run/view.tsx';
 import type {PlanModel} from './select.ts';
 
-type Properties = {readonly model: ShownModel<PlanModel>; readonly columns: number; readonly height: number};
+type Properties = {readonly model: Pick<ShownModel<PlanModel>, 'body'>; readonly columns: number; readonly height: number};
 
-/** A rollback: its plan, and its run. */
+/** Renders the plan or the run of an action, for one release or for a group. */
 export const PlanView = ({model: {body}, columns, height}: Properties): ReactElement => {
 	switch (body.kind) {
 		case 'planned': {

@@ -1,63 +1,44 @@
-import {isAddress} from '../../../core/plan/adopt/parse-object.ts';
+import {findAction} from '../../../actions/registry.ts';
+import {parsePositionals} from '../../../actions/arguments.ts';
 import type {Verb} from '../../keys/table.ts';
 import {ask, next, type Outcome} from '../../state/outcome.ts';
-import type {Question} from '../../state/question.ts';
 import {openPlan} from './choose.ts';
 import {goalInHand} from './decision/lines.ts';
 import type {ReleaseState} from './state.ts';
 
-export const objectsQuestion = 'objects';
+/** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
+export const onActionAnswer = (state: ReleaseState, question: string, answer: string): Outcome<ReleaseState> | null => {
+	const action = findAction(question);
+	if (action === null) {
+		return null;
+	}
 
-/** Asks which live objects a release is to have. */
-const askObjects = (release: string): Question => ({
-	id: objectsQuestion,
-	title: `Which live object is to be ${release}'s?`,
-	lines: ['As Deployment.apps/NAME or deployment/name; several with a space between. The plan says whose each is now, and refuses what somebody else has.'],
-	steps: [{prompt: 'object:', expected: null}],
-});
+	const request = parsePositionals(action, answer.match(/\S+/gv) ?? []);
+	if (!request.ok) {
+		return ask(state, {kind: 'flash', tone: 'wrong', text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim()});
+	}
 
-/** Opens the plan of an adoption of what was typed; says so where that names no object. */
-export const adopting = (state: ReleaseState, text: string): Outcome<ReleaseState> => {
-	const objects = text.split(/\s+/v).filter(word => word !== '');
-	const odd = objects.find(word => !isAddress(word)) ?? null;
-	return ask(state, odd === null
-		? openPlan(state, {
-			kind: 'adopt', objects, direction: 'adopt', keep: false,
-		})
-		: {kind: 'flash', tone: 'wrong', text: `"${odd}" names no object: write Deployment.apps/NAME or deployment/name.`});
+	return request.value === null ? next(state) : ask(state, openPlan(state, request.value));
 };
 
-/** What a verb that acts does on any tab of a release: it opens a plan, a list or a question. Null for one that does not act. */
+/** Handles an action's key on any tab of a release. Returns null for other keys. */
 export const onAct = (state: ReleaseState, verb: Verb): Outcome<ReleaseState> | null => {
-	switch (verb) {
-		case 'rollback': {
-			return ask(state, openPlan(state, {kind: 'rollback', to: null, force: false}));
-		}
-
-		case 'unlock': {
-			const goal = goalInHand(state, 'unlock');
-			return goal === null ? next(state) : ask(state, openPlan(state, goal));
-		}
-
-		case 'adopt': {
-			const goal = goalInHand(state, 'adopt');
-			return ask(state, goal === null ? {kind: 'ask', question: askObjects(state.release.name)} : openPlan(state, goal));
-		}
-
-		case 'repair': {
-			return ask(state, {kind: 'open-repairs', release: state.release, word: state.word});
-		}
-
-		case 'uninstall': {
-			return ask(state, openPlan(state, {kind: 'uninstall', keep: false, noHooks: false}));
-		}
-
-		case 'undo': {
-			return ask(state, {kind: 'open-backups', release: state.release});
-		}
-
-		default: {
-			return null;
-		}
+	const opens = findAction(verb)?.key.opens;
+	if (opens === undefined) {
+		return null;
 	}
+
+	const {release, word} = state;
+	if (opens.kind === 'screen') {
+		return ask(state, {kind: `open-${opens.screen}`, release, word});
+	}
+
+	const request = opens.kind === 'plan' ? opens.request : goalInHand(state, verb);
+	if (request !== null) {
+		return ask(state, openPlan(state, request));
+	}
+
+	return opens.kind === 'prompt'
+		? ask(state, {kind: 'ask', question: {id: verb, title: opens.title(release.name), lines: [opens.help], steps: [{prompt: opens.prompt, expected: null}]}})
+		: next(state);
 };

@@ -1,3 +1,4 @@
+import {listActions} from '../../../actions/registry.ts';
 import {bind, type Binding, moving} from '../../keys/binding.ts';
 import type {Tab} from '../../state/intent.ts';
 import {
@@ -26,13 +27,12 @@ const tabKeys: readonly Binding[] = [
 
 const unread = ({opened}: ReleaseState): string | null => opened.value === null ? 'the release is still being read' : null;
 
-/** The other ways to act on a release, on each of its tabs. */
-const acting = (state: ReleaseState): readonly Binding[] => [
-	bind('unlock', {unavailable: unread(state) ?? (goalInHand(state, 'unlock') === null ? 'nothing speaks for ending a lock here without Helm' : null)}),
-	bind('adopt', {unavailable: unread(state)}),
-	bind('repair'),
-	bind('uninstall', {unavailable: unread(state)}),
-];
+/** Rollback and undo are left out: each tab binds them with its own hints. */
+const actionBindings = (state: ReleaseState): readonly Binding[] => listActions().filter(({name}) => name !== 'rollback' && name !== 'undo').map(action => {
+	const {opens} = action.key;
+	const notSuggested = opens.kind === 'suggestion' && goalInHand(state, action.name) === null ? opens.unavailable : null;
+	return bind(action, {unavailable: opens.kind === 'screen' ? null : unread(state) ?? notSuggested});
+});
 
 const rollback = (state: ReleaseState, hint: boolean | string): Binding => bind('rollback', {hint, unavailable: unread(state)});
 
@@ -166,7 +166,7 @@ export const releaseBindings = (state: ReleaseState): readonly Binding[] => [
 	...state.tab === 'history' ? historyKeys(state) : [],
 	...isDriftTab(state.tab) ? driftKeys(state, state.tab) : [],
 	...isPartTab(state.tab) || state.tab === 'record' ? textKeys(state, state.tab) : [],
-	...acting(state),
+	...actionBindings(state),
 	...state.tab === 'history' ? [] : [undo(false)],
 	bind('reload'),
 	...tabKeys,

@@ -1,6 +1,6 @@
+import type {ActionRequest} from '../../../actions/action.ts';
 import {stateKey} from '../../../core/object/stored-object.ts';
 import type {EffectRequest} from '../../state/effect.ts';
-import type {Goal} from '../../state/goal.ts';
 import type {Intent, Tab} from '../../state/intent.ts';
 import {notLoaded} from '../../state/loading.ts';
 import {next, type Outcome} from '../../state/outcome.ts';
@@ -85,7 +85,7 @@ export const openRecord = (state: ReleaseState, revision: number | null, surroun
 };
 
 /** Opens the plan of a rollback (null stands for the revision that is recommended), or of another way out of a lock. */
-export const openPlan = (state: ReleaseState, goal: Goal): Intent => ({
+export const openPlan = (state: ReleaseState, goal: ActionRequest): Intent => ({
 	kind: 'open-plan', release: state.release, goal, word: state.word,
 });
 

@@ -8,7 +8,7 @@ import {settle} from '../../state/scroll.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {readOn, search, type TextPane, withText} from '../../state/text-pane.ts';
 import {askWord, otherLock} from '../../state/word.ts';
-import {adopting, objectsQuestion, onAct} from './act.ts';
+import {onAct, onActionAnswer} from './act.ts';
 import {choose, openTab, reading, readingAgain, shown} from './choose.ts';
 import {onDecision} from './decision/model.ts';
 import {onCompared, onDrift} from './drift/model.ts';
@@ -210,8 +210,9 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, surroundi
 		}
 
 		case 'answer': {
-			if (event.question === objectsQuestion) {
-				return adopting(state, event.texts[0] ?? '');
+			const planned = onActionAnswer(state, event.question, event.texts[0] ?? '');
+			if (planned !== null) {
+				return planned;
 			}
 
 			const revision = state.opened.value?.triage.lock?.revision ?? null;

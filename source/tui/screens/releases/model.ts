@@ -1,3 +1,4 @@
+import {listGroupActions} from '../../../actions/registry.ts';
 import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow, Revision} from '../../../core/ledger/types.ts';
 import {thousands} from '../../../core/text/numbers.ts';
@@ -24,8 +25,9 @@ const releasesBindings = (state: ReleasesState): readonly Binding[] => {
 		bind('filter', {hint: 'filter', label: 'filter the releases'}),
 		bind('sort', {hint: many ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
 		bind('mark', {hint: 'mark', label: 'mark the release, to act on several as one group', unavailable: none}),
-		bind('rollback', {hint: many ? `roll back ${state.marked.size}` : 'roll back', label: many ? 'roll back what is marked: rehearse it as one group' : 'roll the release back: rehearse it and show the plan', unavailable: many ? null : none}),
-		...many ? [bind('uninstall', {hint: `uninstall ${state.marked.size}`, label: 'uninstall what is marked: rehearse it as one group'})] : [],
+		...many
+			? listGroupActions().map(action => bind(action, {hint: `${action.group.verb.base} ${state.marked.size}`, label: `${action.group.verb.base} what is marked: rehearse it as one group`}))
+			: [bind('rollback', {hint: true, label: 'roll the release back: rehearse it and show the plan', unavailable: none})],
 		bind('undo', {label: 'what was saved in this cluster, and to put it back'}),
 		bind('reload', {hint: state.releases.problem === null ? false : 'try again'}),
 		bind('back', {hint: state.filter === '' ? (many ? 'no marks' : false) : 'no filter', label: state.filter === '' && many ? 'take all marks away' : 'drop the filter', unavailable: state.filter === '' ? nothing : null}),

@@ -1,3 +1,5 @@
+import {findAction} from '../../../actions/registry.ts';
+import {parseGroupRequest} from '../../../actions/arguments.ts';
 import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
 import type {Verb} from '../../keys/table.ts';
@@ -130,6 +132,14 @@ const onVerb = (state: ReleasesState, verb: Verb, surroundings: Surroundings): O
 	}
 
 	const row = rowAtCursor(state);
+	const action = findAction(verb);
+	if (action?.group !== undefined && state.marked.size > 0) {
+		const request = parseGroupRequest(action);
+		return next(state, [], [request.ok
+			? {kind: 'open-group', goal: request.value, releases: state.marked.values().toArray()}
+			: {kind: 'flash', tone: 'wrong', text: request.problem.message}]);
+	}
+
 	switch (verb) {
 		case 'open': {
 			return row === null ? next(state) : next(state, [], [openRow(row, 'decision')]);
@@ -139,13 +149,8 @@ const onVerb = (state: ReleasesState, verb: Verb, surroundings: Surroundings): O
 			return mark(state, surroundings);
 		}
 
-		case 'rollback':
-		case 'uninstall': {
-			if (state.marked.size > 0) {
-				return next(state, [], [{kind: 'open-group', action: verb, releases: state.marked.values().toArray()}]);
-			}
-
-			return row === null || verb === 'uninstall'
+		case 'rollback': {
+			return row === null
 				? next(state)
 				: next(state, [], [{
 					kind: 'open-plan', release: {namespace: row.namespace, name: row.name}, goal: {kind: 'rollback', to: null, force: false}, word: null,

@@ -1,10 +1,10 @@
+import type {ActionRequest} from '../../../actions/action.ts';
+import {parseSuggestedCommand} from '../../../actions/arguments.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
 import type {RepairOffer} from '../../../core/plan/repair/types.ts';
 import {bind, type Binding, moving} from '../../keys/binding.ts';
 import type {Verb} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
-import {goalOfCommand} from '../../state/goal-of-command.ts';
-import type {Goal} from '../../state/goal.ts';
 import type {Intent} from '../../state/intent.ts';
 import {follow, type Loading, notLoaded} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
@@ -29,7 +29,7 @@ type RepairsState = {
 const offerAtCursor = ({offers, cursor}: RepairsState): RepairOffer | null => offers.value?.[cursor] ?? null;
 
 /** What a repair is planned as; null for one that lacks what only the person has. */
-const goalOfOffer = ({command}: RepairOffer, release: ReleaseName): Goal | null => command === null ? null : goalOfCommand(command, release);
+const goalOfOffer = ({command}: RepairOffer, release: ReleaseName): ActionRequest | null => command === null ? null : parseSuggestedCommand(command, release);
 
 /** The command of a repair as one line for a shell; null where something is missing. */
 const lineOfOffer = ({command}: RepairOffer): string | null => command === null ? null : quoteCommand(command);

@@ -1,3 +1,6 @@
+import {getGroupSupport} from '../../../../actions/registry.ts';
+import {capitalised} from '../../../../core/plan/capitalised.ts';
+import {glyphOf, type RunModel} from '../../plan/run/select.ts';
 import {memberWords} from '../../../../core/group/ending.ts';
 import {groupBefore} from '../../../../core/group/outcome.ts';
 import type {GroupOutcome, MemberOutcome, MemberState} from '../../../../core/group/types.ts';
@@ -7,21 +10,6 @@ import {duration} from '../../../../core/text/times.ts';
 import type {Glyph, Tone} from '../../../state/model.ts';
 import type {Surroundings} from '../../../state/surroundings.ts';
 import type {GroupState} from '../state.ts';
-
-export type GroupRunModel = {
-	readonly kind: 'run';
-	readonly glyph: Glyph;
-	readonly tone: Tone;
-	readonly title: string;
-	readonly took: string;
-	readonly members: ReadonlyArray<{readonly glyph: Glyph | null; readonly tone: Tone; readonly release: string; readonly text: string}>;
-	/** The last that Helm printed for the release that is being done. */
-	readonly output: readonly string[];
-	readonly outputTitle: string;
-	/** What to do now. */
-	readonly hint: string | null;
-	readonly foot: string | null;
-};
 
 const marks: Readonly<Record<MemberState, {readonly glyph: Glyph | null; readonly tone: Tone}>> = {
 	waiting: {glyph: null, tone: 'quiet'},
@@ -46,13 +34,13 @@ const phaseWords = ({outcome}: MemberOutcome): string => {
 
 const titleOf = ({plan, members}: GroupOutcome, {ended, failed}: {readonly ended: boolean; readonly failed: boolean}): string => {
 	const place = placeWords(leftIn(plan).map(({release}) => release));
-	const isBack = plan.action === 'rollback';
+	const {verb} = getGroupSupport(plan.action);
 	if (!ended) {
-		return `${isBack ? 'Rolling back' : 'Uninstalling'} ${place}`;
+		return `${capitalised(verb.progressive)} ${place}`;
 	}
 
 	const done = members.filter(({state}) => state === 'done').length;
-	return failed ? `${isBack ? 'Rolled back' : 'Uninstalled'} ${done} of ${place}` : `${isBack ? 'Rolled back' : 'Uninstalled'} ${place}`;
+	return failed ? `${capitalised(verb.past)} ${done} of ${place}` : `${capitalised(verb.past)} ${place}`;
 };
 
 const footOf = (stopping: boolean, ended: boolean): string | null => {
@@ -64,7 +52,7 @@ const footOf = (stopping: boolean, ended: boolean): string | null => {
 };
 
 /** The run of a group as it is drawn, while it lasts and when it has ended. */
-export const selectGroupRun = (state: GroupState, {now, height}: Surroundings): GroupRunModel => {
+export const selectGroupRun = (state: GroupState, {now, height}: Surroundings): RunModel => {
 	const {run, plan} = state;
 	const outcome = run.value ?? groupBefore(plan.value!);
 	const ended = !run.busy && (run.at !== null || run.problem !== null);
@@ -73,8 +61,12 @@ export const selectGroupRun = (state: GroupState, {now, height}: Surroundings): 
 	const neverRan = failed && run.value === null;
 	return {
 		kind: 'run',
-		glyph: ended ? (failed ? 'broken' : 'fine') : 'progress',
-		tone: ended ? (failed ? 'bad' : 'fine') : 'progress',
+		...glyphOf({ended, failed}),
+		ended,
+		phases: [],
+		factsTitle: '',
+		facts: [],
+		histories: [],
 		title: neverRan ? run.problem.message : titleOf(outcome, {ended, failed}),
 		took: duration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
 		members: outcome.members.map(member => ({...marks[member.state], release: member.release, text: `${memberWords(member, outcome.plan.action)}${member.state === 'running' ? phaseWords(member) : ''}`})),

@@ -22,6 +22,7 @@ import type {PlanLineModel, PlannedModel} from '../select.ts';
 
 type Model = ShownModel<PlannedModel>;
 type LineModel = ShownModel<PlanLineModel>;
+type Member = Extract<LineModel, {kind: 'member'}>;
 type Properties = {readonly model: Model; readonly columns: number; readonly height: number};
 
 /** A reason is read in full before anything else of the plan. */
@@ -53,24 +54,66 @@ const stepLines = (step: Extract<LineModel, {kind: 'step'}>, columns: number, gl
 	...step.command === null ? [] : paragraph(step.command, columns, {indent: 5, hanging: 7, tone: 'accent'}),
 ];
 
+/** Columns of the table of releases. */
+type Widths = {readonly number: number; readonly release: number; readonly deed: number; readonly verdict: number};
+
+const widthsOf = (members: readonly Member[], columns: number): Widths => {
+	const widest = (texts: ReadonlyArray<Member['release']>): number => Math.max(0, ...texts.map(text => widthOf(text)));
+	return {
+		number: widest(members.map(({number}) => number)),
+		release: Math.min(widest(members.map(({release}) => release)), Math.floor(columns * 0.4)),
+		deed: widest(members.map(({deed}) => deed)),
+		verdict: widest(members.map(({verdict}) => verdict)),
+	};
+};
+
+const memberLine = (member: Member, widths: Widths, glyphs: Glyphs): LineSpec => ({
+	pieces: [
+		...cursorPieces(member.current, glyphs),
+		piece(fit(member.number, widths.number, 'right'), 'quiet'),
+		gap(1),
+		piece(fit(member.release, widths.release), 'strong'),
+		gap(2),
+		piece(fit(member.deed, widths.deed)),
+		gap(2),
+		piece(fit(member.verdict, widths.verdict), member.tone),
+		gap(2),
+		piece(member.after, 'quiet'),
+	],
+	selected: member.current,
+});
+
+const memberReasonLines = (reason: Extract<LineModel, {kind: 'member-reason'}>, columns: number, glyphs: Glyphs): LineSpec[] => wrap(reason.text, Math.max(columns - 8 - glyphs.statusWidth, 16)).map((text, index) => ({
+	pieces: [
+		...cursorPieces(reason.current && index === 0, glyphs),
+		gap(3),
+		index === 0 ? piece(glyphs.status[reason.glyph], reason.tone) : gap(glyphs.statusWidth),
+		gap(1),
+		piece(text, reason.tone === 'quiet' ? 'quiet' : 'plain'),
+	],
+	selected: reason.current,
+}));
+
 /** The scrolling part of a plan, and the line of it that must be seen. */
 const middleLines = (model: Model, columns: number, glyphs: Glyphs): readonly LineSpec[] => {
 	const objects = model.lines.filter(entry => entry.kind === 'object');
 	const steps = model.lines.flatMap(entry => entry.kind === 'step' ? stepLines(entry, columns, glyphs) : (entry.kind === 'write' ? [fieldLine(entry, glyphs)] : []));
 	const notes = model.lines.filter(entry => entry.kind === 'note');
 	const addressWidth = Math.min(Math.max(0, ...objects.map(({address}) => widthOf(address))), Math.floor(columns * 0.5));
+	const widths = widthsOf(model.lines.filter(entry => entry.kind === 'member'), columns);
 	return [
+		...model.lines.flatMap(entry => entry.kind === 'member' ? [memberLine(entry, widths, glyphs)] : (entry.kind === 'member-reason' ? memberReasonLines(entry, columns, glyphs) : [])),
 		...model.lines.flatMap(entry => entry.kind === 'reason' ? reasonLines(entry, columns, glyphs) : []),
 		...objects.length === 0 ? [] : [heading(words('Changes'))],
 		...model.lines.flatMap(entry => entry.kind === 'object' ? objectLines(entry, addressWidth, glyphs) : (entry.kind === 'field' ? [fieldLine(entry, glyphs)] : [])),
-		heading(words('Steps')),
+		...model.counts === null ? [] : [heading(words('Steps'))],
 		...steps,
 		...notes.length === 0 ? [] : [heading(words('Know'))],
 		...notes.flatMap(note => noteLines(note, columns, glyphs)),
 	];
 };
 
-/** What a rollback would do, step by step, before anything is done. */
+/** What an action would do, step by step, before anything is done. */
 export const PlannedView = ({model, columns, height}: Properties): ReactElement => {
 	const glyphs = useGlyphs();
 	const width = readableColumns(columns);

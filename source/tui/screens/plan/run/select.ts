@@ -1,13 +1,13 @@
+import {describeWatch, type ActionOutcome} from '../../../../actions/action.ts';
+import {describeHelmRun, describeRequest} from '../../../../actions/registry.ts';
 import type {History, Revision} from '../../../../core/ledger/types.ts';
 import type {HelmPhase} from '../../../../core/plan/outcome.ts';
 import type {Plan} from '../../../../core/plan/types.ts';
 import type {WritePhase} from '../../../../core/plan/writes/outcome.ts';
 import {duration} from '../../../../core/text/times.ts';
-import type {ActionOutcome} from '../../../state/effect.ts';
 import type {Glyph, Tone} from '../../../state/model.ts';
 import type {Surroundings} from '../../../state/surroundings.ts';
 import {type PlanState, runsHelm} from '../state.ts';
-import {helmWords, runWords} from '../words.ts';
 
 export type PhaseModel = {readonly glyph: Glyph | null; readonly tone: Tone; readonly text: string; readonly short: string};
 
@@ -19,6 +19,8 @@ export type RunModel = {
 	readonly took: string;
 	readonly ended: boolean;
 	readonly phases: readonly PhaseModel[];
+	/** A group lists its releases instead of phases. */
+	readonly members: ReadonlyArray<{readonly glyph: Glyph | null; readonly tone: Tone; readonly release: string; readonly text: string}>;
 	/** Helm's own words, the last lines. */
 	readonly output: readonly string[];
 	readonly outputTitle: string;
@@ -88,7 +90,7 @@ const phasesOf = (plan: Plan | null, outcome: ActionOutcome | null, {ended, fail
 	const watches = plan?.steps.some(({id}) => id === 'watch') === true;
 	return order.filter(name => name !== 'done' && (name !== 'watch' || watches)).map((name): PhaseModel => {
 		const index = order.indexOf(name);
-		const {text, short} = name === 'run' && plan !== null ? {...words[name], text: helmWords(plan).does} : words[name];
+		const {text, short} = name === 'run' && plan !== null ? {...words[name], text: describeHelmRun(plan).step} : words[name];
 		const said = {text: `${text}${asideOf(name, outcome)}`, short: `${short}${name === 'watch' && outcome?.watch?.skipped === true ? ' skipped' : ''}`};
 		if (index < at) {
 			return {glyph: 'fine', tone: 'fine', ...said};
@@ -128,12 +130,12 @@ const neverRan = ({run: {problem, value}}: PlanState): boolean => problem !== nu
 
 const titleOf = (state: PlanState, {ended, failed}: End): string => {
 	const {release: {name}, plan, goal} = state;
-	const title = runWords(goal, name, plan.value?.to ?? null);
+	const title = describeRequest(goal, name, plan.value);
 	if (!ended) {
-		return title.now;
+		return title.running;
 	}
 
-	return neverRan(state) ? title.never : (failed ? title.failed : title.done);
+	return neverRan(state) ? title.notStarted : (failed ? title.failed : title.done);
 };
 
 const endOf = ({run}: PlanState): End => ({
@@ -147,13 +149,13 @@ const footOf = (plan: Plan | null, outcome: ActionOutcome | null, {ended}: End):
 	}
 
 	if (outcome?.phase === 'watch') {
-		return `${runsHelm(plan) ? 'Helm has ended. The records are' : 'The records are written. They are'} watched for a late write of the old client.`;
+		return describeWatch(outcome);
 	}
 
-	return runsHelm(plan) ? `Interrupting Helm would ${helmWords(plan).short}.` : null;
+	return runsHelm(plan) ? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.` : null;
 };
 
-const glyphOf = ({ended, failed}: End): {readonly glyph: Glyph; readonly tone: Tone} => {
+export const glyphOf = ({ended, failed}: End): {readonly glyph: Glyph; readonly tone: Tone} => {
 	if (!ended) {
 		return {glyph: 'progress', tone: 'progress'};
 	}
@@ -175,6 +177,7 @@ export const selectRun = (state: PlanState, {now, height}: Surroundings): RunMod
 		took: duration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
 		ended: end.ended,
 		phases: phasesOf(plan, outcome, end),
+		members: [],
 		output: lines.slice(-height),
 		outputTitle: total > lines.length ? `Helm printed ${total} lines, the last of them` : 'Helm',
 		factsTitle: neverRan(state) ? 'Why' : 'Now',

@@ -1,3 +1,4 @@
+import {wrap} from '../../../../core/text/wrap.ts';
 import type {ReactElement} from 'react';
 import {words} from '../../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../../core/text/width.ts';
@@ -47,12 +48,33 @@ const phasesLine = ({phases}: Model, {status}: Glyphs): LineSpec => line(gap(1),
 	piece(short, glyph === null ? 'quiet' : 'plain'),
 ]));
 
+/** Each release with what becomes of it; words that are long go on below. */
+const memberLines = ({members}: Model, columns: number, {status, statusWidth}: Glyphs): LineSpec[] => {
+	const width = Math.min(Math.max(0, ...members.map(({release}) => widthOf(release))), Math.floor(columns * 0.4));
+	return members.flatMap(({glyph, tone, release, text}) => wrap(text, Math.max(columns - width - statusWidth - 7, 16)).map((row, index) => line(
+		gap(3),
+		index === 0 && glyph !== null ? piece(status[glyph], tone) : gap(statusWidth),
+		gap(1),
+		index === 0 ? piece(fit(release, width), 'strong') : gap(width),
+		gap(2),
+		piece(row, glyph === null ? 'quiet' : 'plain'),
+	)));
+};
+
+const progressLines = (model: Model, columns: number, glyphs: Glyphs): LineSpec[] => {
+	if (model.members.length > 0) {
+		return [blankLine, ...memberLines(model, columns, glyphs), ...model.hint === null ? [] : [blankLine]];
+	}
+
+	return model.ended ? [phasesLine(model, glyphs)] : model.phases.flatMap(phase => phaseLines(phase, columns, glyphs));
+};
+
 /** Composes a run: how far it is, what Helm says, and when it has ended what is true now. */
 const runBody = (model: Model, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const {status} = glyphs;
 	const top = [
 		spread([gap(1), piece(status[model.glyph], model.tone), gap(1), piece(model.title, 'strong')], [piece(model.took, 'quiet'), gap(1)], columns),
-		...model.ended ? [phasesLine(model, glyphs)] : model.phases.flatMap(phase => phaseLines(phase, columns, glyphs)),
+		...progressLines(model, columns, glyphs),
 		...model.facts.length === 0 ? [] : [blankLine, heading(model.factsTitle), ...model.facts.flatMap(text => paragraph(text, columns, {indent: 3}))],
 		...model.hint === null ? [] : paragraph(model.hint, columns, {indent: 3, tone: 'attention'}),
 		...model.histories.length === 0 ? [] : [blankLine, ...historyLines(model)],
@@ -63,5 +85,5 @@ const runBody = (model: Model, columns: number, height: number, glyphs: Glyphs):
 	return [...top, ...output, ...bottom].slice(0, height);
 };
 
-/** A rollback under way, and what came of it. */
+/** An action under way, and what came of it. */
 export const RunView = ({model, columns, height}: Properties): ReactElement => <Lines lines={runBody(model, readableColumns(columns), height, useGlyphs())} columns={columns} height={height}/>;

@@ -1,7 +1,7 @@
+import type {ActionRequest} from '../../../../actions/action.ts';
+import {parseSuggestedCommand} from '../../../../actions/arguments.ts';
 import type {Evidence, Finding, Option} from '../../../../core/runbook/types.ts';
 import type {ReleaseName} from '../../../state/effect.ts';
-import type {Goal, GoalKind} from '../../../state/goal.ts';
-import {goalOfCommand} from '../../../state/goal-of-command.ts';
 import type {ReleaseState} from '../state.ts';
 
 /** A line of the decision that the cursor can be on. */
@@ -57,7 +57,7 @@ export const optionInHand = (state: ReleaseState): Option | null => {
 };
 
 /** The way out that plans something of one kind: the one under the cursor, else the first of this finding, else of any. */
-export const goalInHand = (state: ReleaseState, kind: GoalKind): Goal | null => {
+export const goalInHand = (state: ReleaseState, kind: string): ActionRequest | null => {
 	const line = decisionAtCursor(state);
 	const findings = state.opened.value?.triage.findings ?? [];
 	return [
@@ -68,10 +68,10 @@ export const goalInHand = (state: ReleaseState, kind: GoalKind): Goal | null => 
 };
 
 /** What a way out is planned as; null for one that only the person can go. One of ours without a command is not fit now, and its plan would say the same. */
-export const goalOf = ({id, revision, command}: Option, release: ReleaseName): Goal | null => {
+export const goalOf = ({id, revision, command}: Option, release: ReleaseName): ActionRequest | null => {
 	if (id === 'rollback') {
 		return {kind: 'rollback', to: revision, force: false};
 	}
 
-	return command === null ? null : goalOfCommand(command, release);
+	return command === null ? null : parseSuggestedCommand(command, release);
 };

@@ -1,7 +1,6 @@
-import {builtInOf, flagNames, settingsOf, waitStrategies, type PolicyFlags, type PolicyName} from '../../../core/policy/policy.ts';
-import {fail, ok, type Result} from '../../../core/problem/problem.ts';
-import type {Context, Flag} from '../../command.ts';
-import {optionalChoice, valued, yes} from '../../parse/flag.ts';
+import {optionalChoice, valued, yes, type Flag, type FlagValues} from '../core/command/flags.ts';
+import {builtInOf, flagNames, settingsOf, waitStrategies, type PolicyFlags, type PolicyName} from '../core/policy/policy.ts';
+import {fail, ok, type Result} from '../core/problem/problem.ts';
 
 type Operation = 'rollback' | 'uninstall';
 
@@ -23,7 +22,7 @@ const readHistoryMax = (text: string): Result<number> => /^\d{1,6}$/v.test(text)
 	: fail('usage', `--history-max: "${text}" is no number of records.`, 'Give 0 to keep all, or how many are to be left.');
 
 /** Reads the flags of `policyFlagsFor`; what is not given is left out. Problem `usage` for a number that is none, and for a wait for Jobs without a wait, which Helm drops without a word. */
-export const readPolicyFor = (operation: Operation, {flags}: Pick<Context, 'flags'>): Result<PolicyFlags> => {
+export const readPolicyFor = (operation: Operation, flags: FlagValues): Result<PolicyFlags> => {
 	const own: readonly PolicyName[] = settingsOf[operation];
 	const isGiven = (name: keyof typeof flagNames): boolean => own.includes(name) && flags.given(flagNames[name].slice(2));
 	const isYes = (name: keyof typeof flagNames): boolean => flags.yes(flagNames[name].slice(2));

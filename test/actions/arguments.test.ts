@@ -7,28 +7,28 @@ import {
 	repairCommand,
 	takeAwayCommand,
 	unlockCommand,
-} from '../../../source/core/command/command.ts';
-import {drained} from '../../../source/use-cases/progress.ts';
-import {triageRelease} from '../../../source/use-cases/triage-release.ts';
-import {goalOfCommand} from '../../../source/tui/state/goal-of-command.ts';
-import {demoSession} from '../../drive/demo-session.ts';
+} from '../../source/core/command/command.ts';
+import {drained} from '../../source/use-cases/progress.ts';
+import {triageRelease} from '../../source/use-cases/triage-release.ts';
+import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
+import {demoSession} from '../drive/demo-session.ts';
 
 const release = {namespace: 'payments', name: 'api'};
 
 const place = {release: 'api', namespace: 'payments', ownFlags: ['--context=prod eu']};
 
-describe('the goal of a command', () => {
+describe('the request for a suggested command', () => {
 	it.each(['failed', 'deployed', 'aside'] as const)('is the way that ends a lock: %s', way => {
-		expect(goalOfCommand(quoteCommand(unlockCommand({...place, way})), release)).toEqual({kind: 'unlock', way});
+		expect(parseSuggestedCommand(quoteCommand(unlockCommand({...place, way})), release)).toEqual({kind: 'unlock', way});
 	});
 
 	it.each([
-		[[], {kind: 'uninstall', keep: false, noHooks: false}],
-		[['--keep-history'], {kind: 'uninstall', keep: true, noHooks: false}],
-		[['--no-hooks'], {kind: 'uninstall', keep: false, noHooks: true}],
-		[['--bring-back'], {kind: 'bring-back'}],
+		[[], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}],
+		[['--keep-history'], {kind: 'uninstall', keepHistory: true, bringBack: false, flags: {}}],
+		[['--no-hooks'], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {noHooks: true}}],
+		[['--bring-back'], {kind: 'uninstall', keepHistory: false, bringBack: true, flags: {}}],
 	] as const)('is an uninstall with its flags: %j', (more, goal) => {
-		expect(goalOfCommand(takeAwayCommand({...place, more}), release)).toEqual(goal);
+		expect(parseSuggestedCommand(takeAwayCommand({...place, more}), release)).toEqual(goal);
 	});
 
 	it.each([
@@ -39,7 +39,7 @@ describe('the goal of a command', () => {
 		['aside', ['--record=sh.helm.release.v1.api.v3'], {record: 'sh.helm.release.v1.api.v3'}],
 		['prune', ['--keep=10'], {limit: 10}],
 	] as const)('is a repair with what it needs to know: %s %j', (fix, more, choice) => {
-		expect(goalOfCommand(quoteCommand(repairCommand({...place, fix, more})), release)).toEqual({
+		expect(parseSuggestedCommand(quoteCommand(repairCommand({...place, fix, more})), release)).toEqual({
 			kind: 'repair', choice: {
 				fix, record: null, believe: null, inPlace: false, limit: null, objects: [], finalizer: null, ...choice,
 			},
@@ -51,14 +51,14 @@ describe('the goal of a command', () => {
 		[['--keep'], {direction: 'adopt', keep: true}],
 		[['--let-go'], {direction: 'let-go', keep: false}],
 	] as const)('is an adoption of the objects that it names: %j', (flags, choice) => {
-		expect(goalOfCommand(quoteCommand(adoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]})), release)).toEqual({kind: 'adopt', objects: ['ConfigMap/a', 'Deployment.apps/payments/b'], ...choice});
+		expect(parseSuggestedCommand(quoteCommand(adoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]})), release)).toEqual({kind: 'adopt', manifest: null, log: null, objects: ['ConfigMap/a', 'Deployment.apps/payments/b'], ...choice});
 	});
 
 	it('is none for what is about another release', () => {
 		const command = unlockCommand({...place, way: 'failed'});
-		expect(goalOfCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
-		expect(goalOfCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
-		expect(goalOfCommand(command, {namespace: null, name: 'api'})).toEqual({kind: 'unlock', way: 'failed'});
+		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
+		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
+		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({kind: 'unlock', way: 'failed'});
 	});
 
 	it.each([
@@ -76,11 +76,11 @@ describe('the goal of a command', () => {
 		'kubectl delete job migrate; helm-triage unlock api --to=failed',
 		'',
 	])('is none for what plans nothing: %s', command => {
-		expect(goalOfCommand(command, release)).toBeNull();
+		expect(parseSuggestedCommand(command, release)).toBeNull();
 	});
 });
 
-const scenarios = readdirSync(path.join(import.meta.dirname, '../../../fixtures/scenarios')).filter(name => name !== 'demo');
+const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')).filter(name => name !== 'demo');
 
 describe('a way out of a recorded incident', () => {
 	it.each(scenarios)('opens its plan wherever it is one of our commands: %s', async name => {
@@ -90,7 +90,7 @@ describe('a way out of a recorded incident', () => {
 		for (const called of names) {
 			const judged = await drained(triageRelease(session, {namespace: first!.object.namespace, name: called, live: true}, new AbortController().signal));
 			const ours = judged.ok ? judged.value.triage.findings.flatMap(({options}) => options).flatMap(({id, command}) => command?.startsWith('helm-triage ') === true ? [{id, command}] : []) : [];
-			expect(ours.filter(({command}) => goalOfCommand(command, {namespace: first!.object.namespace, name: called}) === null)).toEqual([]);
+			expect(ours.filter(({command}) => parseSuggestedCommand(command, {namespace: first!.object.namespace, name: called}) === null)).toEqual([]);
 		}
 	});
 });

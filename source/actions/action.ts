@@ -1,0 +1,124 @@
+import {lastRevision} from '../core/ledger/believed.ts';
+import {isPending} from '../core/ledger/status.ts';
+import type {Flag, FlagValues} from '../core/command/flags.ts';
+import type {HelmOutcome} from '../core/plan/outcome.ts';
+import type {Plan, StopReason} from '../core/plan/types.ts';
+import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
+import type {Result} from '../core/problem/problem.ts';
+import type {Session} from '../ports/session.ts';
+import type {Steps} from '../ports/step.ts';
+
+/** What the user asked for, as plain data. `kind` is the action's name; the other keys are its options. */
+export type ActionRequest = {readonly kind: string; readonly [option: string]: unknown};
+
+export type ActionOutcome = HelmOutcome | WriteOutcome;
+
+export type ActionArguments = {
+	/** Positional arguments after the release name. */
+	readonly positionals: readonly string[];
+	/** From `NAME@REVISION` or `--revision`. */
+	readonly revision: number | null;
+	readonly flags: FlagValues;
+};
+
+export type PlanTarget = {
+	readonly namespace: string | null;
+	readonly name: string;
+	/** Codes of the blockers that the user has acknowledged. */
+	readonly acknowledge: readonly string[];
+};
+
+/** What an action's key opens. `suggestion` and `prompt` use the request that triage suggests, if there is one. */
+export type KeyTarget<Request> =
+	| {readonly kind: 'plan'; readonly request: Request}
+	| {readonly kind: 'suggestion'; readonly unavailable: string}
+	/** The answer is parsed as the command's positional arguments. */
+	| {readonly kind: 'prompt'; readonly title: (release: string) => string; readonly help: string; readonly prompt: string}
+	| {readonly kind: 'screen'; readonly screen: 'repairs' | 'backups'};
+
+/** A key on the plan screen that plans again with one option switched. */
+export type Toggle<Request = ActionRequest> = {
+	readonly verb: 'force' | 'keep-history';
+	readonly hint: string;
+	readonly label: string;
+	/** The request after switching. */
+	readonly request: Request;
+	/** Shown after switching. */
+	readonly message: string;
+	/** Why the option does not apply to this plan. */
+	readonly unavailable?: string | null;
+};
+
+/** A short label for a request, and the title of its run in each state. */
+export type RequestText = Readonly<Record<'label' | 'running' | 'notStarted' | 'failed' | 'done', string>>;
+
+export type PlanText = {
+	readonly title: string;
+	/** Completes the confirmation prompt, such as "uninstall it". */
+	readonly confirm: string;
+	/** Replaces the request's label in the heading of the plan screen. */
+	readonly heading?: string;
+	readonly helm?: HelmText;
+};
+
+/** Text for a plan that runs Helm. */
+export type HelmText = {
+	readonly step: string;
+	readonly progress: string;
+	/** The state in which an interruption leaves the release, completing "leaves the release …". */
+	readonly interruptedState: string;
+	/** The same in detail, for the dialog that confirms an interruption. */
+	readonly interruptedDetail: string;
+};
+
+/** Lets an action that runs Helm apply to several releases in dependency order. */
+export type GroupSupport<Request = ActionRequest, P extends Plan = Plan> = {
+	/** Such as "roll back", "rolling back" and "rolled back". */
+	readonly verb: {readonly base: string; readonly progressive: string; readonly past: string};
+	/** If set, dependents go first, and a resumed group skips releases that are gone. */
+	readonly removesRelease?: boolean;
+	/** The action's flags that also apply to a group. */
+	readonly flags: readonly Flag[];
+	/** Adapts the request to one release. `alongside` lists the whole group as `NAMESPACE/NAME`. */
+	forMember(request: Request, member: {readonly to: number | null; readonly alongside: readonly string[]}): Request;
+	execute(session: Session, confirmed: {readonly plan: P}, signal: AbortSignal): Steps<HelmOutcome>;
+};
+
+/**
+An operation that changes a release. The CLI, the UI, the palette, groups and help are all derived from this declaration.
+
+Functions use method syntax so that actions with different request and plan types fit in one registry.
+*/
+export type Action<Request extends ActionRequest = ActionRequest, P extends Plan = Plan> = {
+	readonly name: Request['kind'];
+	readonly summary: string;
+	readonly usage: readonly string[];
+	/** Command lines for help, without the program name. */
+	readonly examples?: readonly string[];
+	readonly notes: readonly string[];
+	/** `--dry-run` and the confirmation flags are added to every action. */
+	readonly flags: readonly Flag[];
+	/** The first argument: `NAME` (the default), `NAME[@REVISION]`, or no release at all. */
+	readonly target?: 'release' | 'revision' | 'none';
+	/** How many positional arguments may follow the target. Defaults to 0. */
+	readonly maxPositionals?: number;
+	readonly key: {readonly key: string; readonly label: string; readonly hint: string; readonly opens: KeyTarget<Request>};
+	readonly group?: GroupSupport<Request, P>;
+	/** Validates arguments without I/O. May return another action's request, or null to list the choices instead. */
+	parse(input: ActionArguments): Result<ActionRequest | null>;
+	/** Builds the plan and runs its preflight checks, whose failures become `plan.reasons`. Must not write. */
+	plan(session: Session, input: Request & PlanTarget, signal: AbortSignal): Steps<P>;
+	/** Runs a confirmed plan through `executeHelm` or `executeWrites`, which repeat the preflight, back up and journal. */
+	execute(session: Session, input: Request & {readonly plan: P}, signal: AbortSignal): Steps<ActionOutcome>;
+	/** `to` is the planned target revision, once it is known. */
+	describe(request: Request, release: {readonly name: string; readonly to: number | null}): RequestText;
+	describePlan(plan: P): PlanText;
+	toggles?(request: Request, blockers: readonly StopReason[]): ReadonlyArray<Toggle<Request>>;
+};
+
+/** Explains the watch that follows an action, and whether the user can already deploy. */
+export const describeWatch = (outcome: ActionOutcome): string => {
+	const isUnlocked = outcome.after !== null && !isPending(lastRevision(outcome.after)?.status ?? null);
+	const subject = 'output' in outcome ? 'Helm has ended. The records are' : 'The records are written. They are';
+	return `${subject} watched for a late write of the old client.${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`;
+};

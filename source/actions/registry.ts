@@ -1,0 +1,81 @@
+import type {Plan} from '../core/plan/types.ts';
+import type {Session} from '../ports/session.ts';
+import type {Steps} from '../ports/step.ts';
+import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
+import {adopt} from './adopt/action.ts';
+import {repair} from './repair/action.ts';
+import {rollback} from './rollback/action.ts';
+import {undo} from './undo/action.ts';
+import {uninstall} from './uninstall/action.ts';
+import {unlock} from './unlock/action.ts';
+
+/** In the order in which help lists them. */
+const builtInActions = [
+	rollback,
+	unlock,
+	adopt,
+	repair,
+	uninstall,
+	undo,
+] as const;
+
+export type ActionName = typeof builtInActions[number]['name'];
+
+const actions = new Map<string, Action>();
+
+export const listActions = (): readonly Action[] => actions.values().toArray();
+
+/** Adds an action and returns a function that removes it. Throws if another action has its name or key. */
+export const registerAction = (action: Action): () => void => {
+	const conflict = listActions().find(({name, key}) => name === action.name || key.key === action.key.key);
+	if (conflict !== undefined) {
+		throw new Error(`Action "${action.name}" has the same name or key as "${conflict.name}".`);
+	}
+
+	actions.set(action.name, action);
+	return () => {
+		actions.delete(action.name);
+	};
+};
+
+for (const action of builtInActions) {
+	registerAction(action);
+}
+
+export const findAction = (name: string): Action | null => actions.get(name) ?? null;
+
+/** Throws for an unknown name. Use `findAction` for user input. */
+export const getAction = (name: string): Action => {
+	const action = findAction(name);
+	if (action === null) {
+		throw new Error(`Action "${name}" is not registered.`);
+	}
+
+	return action;
+};
+
+export type GroupCapableAction = Action & {readonly group: GroupSupport};
+
+export const listGroupActions = (): readonly GroupCapableAction[] => listActions().filter((action): action is GroupCapableAction => action.group !== undefined);
+
+export const getGroupSupport = (name: string): GroupSupport => {
+	const {group} = getAction(name);
+	if (group === undefined) {
+		throw new Error(`Action "${name}" does not support groups.`);
+	}
+
+	return group;
+};
+
+export const planAction = (session: Session, request: ActionRequest, target: PlanTarget, signal: AbortSignal): Steps<Plan> => getAction(request.kind).plan(session, {...request, ...target}, signal);
+
+export const executeAction = (session: Session, request: ActionRequest, plan: Plan, signal: AbortSignal): Steps<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
+
+export const describeHelmRun = (plan: Plan): HelmText => findAction(plan.action)?.describePlan(plan).helm ?? {
+	step: 'Helm runs',
+	progress: 'Helm is running',
+	interruptedState: 'partly changed',
+	interruptedDetail: 'the release keeps the changes made so far',
+};
+
+export const describeRequest = (request: ActionRequest, name: string, plan: Plan | null): RequestText => getAction(request.kind).describe(request, {name, to: plan?.to ?? null});

@@ -1,0 +1,202 @@
+import {beforeEach, describe, expect, it, onTestFinished} from 'vitest';
+import type {Action} from '../../source/actions/action.ts';
+import {listActions, registerAction} from '../../source/actions/registry.ts';
+import {actionCommands} from '../../source/cli/commands.ts';
+import {run} from '../../source/cli/run.ts';
+import {valued} from '../../source/core/command/flags.ts';
+import {acknowledgedCodes} from '../../source/core/plan/reasons.ts';
+import {backupOfAll} from '../../source/core/plan/shared-steps.ts';
+import type {RollbackPlan} from '../../source/core/plan/types.ts';
+import {planOfWrites} from '../../source/core/plan/writes/plan-of-writes.ts';
+import {statusPatch} from '../../source/core/plan/writes/record-patch.ts';
+import {writeStep} from '../../source/core/plan/writes/write-step.ts';
+import {ok} from '../../source/core/problem/problem.ts';
+import type {Session} from '../../source/ports/session.ts';
+import {keyTable} from '../../source/tui/keys/table.ts';
+import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
+import {executeWrites} from '../../source/use-cases/execute-writes.ts';
+import {identify} from '../../source/use-cases/identify.ts';
+import {inside} from '../../source/use-cases/progress.ts';
+import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
+import {readFacts} from '../../source/use-cases/triage-release.ts';
+import {plannedChanges} from '../../source/use-cases/writes/write-source.ts';
+import {sessionWith} from '../cli/command-line.ts';
+import {createHost} from '../cli/host.ts';
+import {oneWorld} from '../cli/one-world.ts';
+import {demoSession} from '../drive/demo-session.ts';
+import {openInTest} from '../drive/open-in-test.ts';
+import {shopWorld} from '../use-cases/group-world.ts';
+
+/** Sets the description of the deployed revision. */
+const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
+	name: 'annotate',
+	summary: 'Describe the deployed revision',
+	usage: ['annotate NAME --text TEXT'],
+	notes: [],
+	flags: [valued('text TEXT', 'text', 'the new description')],
+	key: {key: 'ctrl-t', label: 'annotate the revision', hint: 'annotate', opens: {kind: 'plan', request: {kind: 'annotate', text: 'Reviewed'}}},
+	parse: ({flags}) => ok({kind: 'annotate', text: flags.text('text') ?? 'Reviewed'}),
+	async * plan(session, {namespace, name, text, acknowledge}, signal) {
+		const read = yield * inside(readFacts(session, {namespace, name, live: false}, signal));
+		if (!read.ok) {
+			return read;
+		}
+
+		const cluster = await identify(session, namespace ?? session.place.namespace, signal);
+		if (!cluster.ok) {
+			return cluster;
+		}
+
+		const {history} = read.value;
+		const deployed = history.revisions.find(({status}) => status === 'deployed');
+		return ok(planOfWrites('annotate', {...session, history, cluster: cluster.value, protection: session.config.protection, acknowledge}, {
+			from: deployed?.revision ?? null,
+			stops: deployed === undefined ? [{code: 'target-missing', message: 'No revision is deployed.', object: null}] : [],
+			steps: deployed === undefined ? [] : [backupOfAll(history), writeStep(statusPatch(deployed, 'deployed', text), {title: 'set the description', effect: 'helm history shows it'})],
+			notes: [],
+		}));
+	},
+	execute: (session, {plan, ...request}, signal) => executeWrites(session, {
+		plan,
+		again: again => annotate.plan(session, {...request, ...plan.release, acknowledge: acknowledgedCodes(plan)}, again),
+		source: plannedChanges(session.maxDecodedBytes),
+	}, signal),
+	describe: (_, {name}) => ({label: 'annotate', running: `Annotating ${name}`, notStarted: 'Not started', failed: 'Failed', done: `Annotated ${name}`}),
+	describePlan: ({from}) => ({title: `Annotate revision ${from}`, confirm: 'annotate it'}),
+};
+
+/** Rolls back to the first revision, and supports groups. */
+const reset: Action<{readonly kind: 'reset'}, RollbackPlan> = {
+	name: 'reset',
+	summary: 'Restore the first revision',
+	usage: ['reset NAME'],
+	notes: [],
+	flags: [],
+	key: {key: 'ctrl-e', label: 'reset the release', hint: 'reset', opens: {kind: 'plan', request: {kind: 'reset'}}},
+	group: {verb: {base: 'reset', progressive: 'resetting', past: 'reset'}, flags: [], forMember: request => request, execute: executeRollback},
+	parse: () => ok({kind: 'reset'}),
+	plan: (session, input, signal) => rehearseRollback(session, {...input, to: 1, flags: {}}, signal),
+	execute: executeRollback,
+	describe: () => ({label: 'reset', running: 'Resetting', notStarted: 'Not started', failed: 'Failed', done: 'Reset'}),
+	describePlan: () => ({title: 'Reset', confirm: 'reset it'}),
+};
+
+const cli = async (session: Session, ...line: readonly string[]) => {
+	const {host, written} = createHost({});
+	const code = await run(line, host, oneWorld(options => sessionWith(session, options)), actionCommands());
+	return {code, ...written};
+};
+
+const digestOf = async (session: Session, ...line: readonly string[]): Promise<string> => {
+	const {stdout} = await cli(session, ...line, '--dry-run', '-o', 'json');
+	return (JSON.parse(stdout) as {plan: {digest: string}}).plan.digest;
+};
+
+const openFiltered = async (session: Session) => {
+	const ui = openInTest(session, {size: {columns: 160, rows: 50}});
+	await ui.see('payments/api');
+	ui.press('filter');
+	ui.type('payments/api\r');
+	await ui.see('1 of 23');
+	return ui;
+};
+
+describe('the action registry', () => {
+	it('rejects a name or key that is taken', () => {
+		expect(() => registerAction({...reset, name: 'undo'})).toThrow('same name or key as "undo"');
+		expect(() => registerAction({...reset, key: {...reset.key, key: 'R'}})).toThrow('same name or key as "rollback"');
+	});
+
+	it.each(listActions())('gives $name a key that nothing else uses', ({name, key: {key}}) => {
+		expect(Object.entries<{readonly keys: readonly string[]}>(keyTable).filter(([, {keys}]) => keys.includes(key)).map(([verb]) => verb)).toEqual([name]);
+	});
+});
+
+describe('a newly registered action', () => {
+	beforeEach(() => {
+		onTestFinished(registerAction(annotate));
+		onTestFinished(registerAction(reset));
+	});
+
+	it.each([
+		[[], 'Describe the deployed revision'],
+		[['annotate'], '--text TEXT'],
+		[['group'], 'group reset NAME'],
+	])('appears in help %j', async (topic, text) => {
+		const {stdout} = await cli(shopWorld().session, 'help', ...topic);
+		expect(stdout).toContain(text);
+	});
+
+	it('is planned, confirmed, run and undone from the command line', async () => {
+		const {session, memory, clock} = await demoSession();
+		const payloads = (): unknown => new Set(memory.records.all().map(({payload}) => payload));
+		const before = payloads();
+		const line = ['annotate', 'payments/api', '--text', 'Checked'];
+		const confirmation = ['--confirm', 'api', '--digest', await digestOf(session, ...line)];
+		expect(await cli(session, 'annotate', 'payments/api', ...confirmation)).toMatchObject({code: 7});
+		const readOnly = await cli(session, ...line, ...confirmation, '--read-only');
+		expect(readOnly.stderr).toContain('read-only');
+		expect(payloads()).toEqual(before);
+
+		const {code, stdout} = await cli(session, ...line, ...confirmation);
+		expect(code).toBe(0);
+		expect(stdout).toContain('Annotate revision 1: GO');
+		expect(payloads()).not.toEqual(before);
+		expect(memory.files.journalled.at(-1)).toMatchObject({action: 'annotate', result: 'succeeded'});
+
+		// Backups are named after the time.
+		await clock.pass(1000);
+		const undo = ['undo', ...memory.files.backups.keys()];
+		expect(await cli(session, ...undo, '--confirm', 'api', '--digest', await digestOf(session, ...undo))).toMatchObject({code: 0, stderr: ''});
+		expect(payloads()).toEqual(before);
+	});
+
+	it.each([['its key', '\u{14}'], ['the palette', ':annotate\r']])('runs in the UI from %s', async (_, input) => {
+		const {session} = await demoSession();
+		const ui = await openFiltered(session);
+		ui.press('open');
+		await ui.see('Mark 2 failed');
+		ui.press('help');
+		await ui.see('annotate the revision');
+		ui.press('back');
+		await ui.gone('annotate the revision');
+		ui.type(input);
+		await ui.see('GO', 'annotate: revision 1');
+		ui.press('run');
+		ui.type('api\r');
+		await ui.see('Annotated api');
+		ui.press('back');
+		await ui.gone('Annotated api');
+		ui.press('tab-history');
+		await ui.see('Reviewed');
+	});
+
+	it('runs on a group in dependency order', async () => {
+		const {session} = shopWorld();
+		const line = ['group', 'reset', 'api', 'db'];
+		const {code, stdout} = await cli(session, ...line, '--confirm', '2 releases in shop', '--digest', await digestOf(session, ...line));
+		expect(stdout).toMatch(/shop\/db was reset.*\nshop\/api was reset/v);
+		expect(code).toBe(0);
+	});
+
+	it('plans a group for the releases marked in the UI', async () => {
+		const {session} = await demoSession();
+		const ui = await openFiltered(session);
+		ui.press('mark');
+		ui.key('ctrl-e');
+		await ui.see('reset a group', '1 release in payments: reset');
+	});
+});
+
+describe('the revision of a rollback', () => {
+	it.each([['db@1'], ['db', '--revision', '1'], ['db@1', '1']])('can be given as %s %s', async (...target) => {
+		const {session} = shopWorld();
+		expect(await digestOf(session, 'rollback', ...target)).toBe(await digestOf(session, 'rollback', 'db', '1'));
+	});
+
+	it.each([['db@1', '2'], ['db', '2', '--revision=1']])('must not be ambiguous: %s %s', async (...target) => {
+		const {code, stderr} = await cli(shopWorld().session, 'rollback', ...target, '--dry-run');
+		expect(code).toBe(2);
+		expect(stderr).toContain('Two different revisions were given: 1 and 2.');
+	});
+});
