@@ -1,3 +1,4 @@
+import type {RuleId} from '../../../core/explain/rule-id.ts';
 import type {ExitCode} from '../../../core/problem/problem.ts';
 import {shown} from '../../../core/text/shown.ts';
 import type {Triage} from '../../../core/runbook/types.ts';
@@ -9,7 +10,7 @@ import {triageJson} from '../triage/json.ts';
 import {triageText} from '../triage/text.ts';
 
 /** The rows that are about a lock, or about what stands where the next record is to be written. */
-const lockRows: ReadonlySet<string> = new Set(['operation-in-progress', 'stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'final-write-lost', 'removed-api', 'corrupt-record']);
+const lockRows: ReadonlySet<RuleId> = new Set(['operation-in-progress', 'stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'final-write-lost', 'removed-api', 'corrupt-record']);
 
 const ofLock = (triage: Triage): Triage => {
 	const findings = triage.findings.filter(({row}) => lockRows.has(row));
