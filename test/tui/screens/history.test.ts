@@ -5,7 +5,7 @@ import type {Act} from '../../../source/core/report/acts.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import {type HistoryModel, selectHistory} from '../../../source/tui/screens/release/history/model.ts';
 import {selectRelease} from '../../../source/tui/screens/release/model.ts';
-import {initialRelease, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
+import {chosenRevision, initialRelease, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
 import {drawMachine, machineUse} from '../../../source/tui/state/machine.ts';
 import type {Surroundings} from '../../../source/tui/state/surroundings.ts';
@@ -214,4 +214,12 @@ describe('the tabs', () => {
 		expect(older.effects).toHaveLength(1);
 		expect(selectRelease(older.state, surroundings).body).toMatchObject({kind: 'said', title: 'Reading …'});
 	});
+});
+
+it('selects the revision named on the command line once the history has loaded', async () => {
+	const {opened: {value}, release} = await opened(...rolledBack);
+	const initial = {...initialRelease(release, null, 'history'), requestedRevision: 7};
+	const {state} = updateRelease(initial, {kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok(value!)}}}, surroundings);
+	expect(chosenRevision(state)?.revision).toBe(7);
+	expect(state.requestedRevision).toBeNull();
 });

@@ -148,7 +148,7 @@ const onVerb = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Ne
 };
 
 const onTriage = (state: ReleaseState, event: Extract<EffectEvent, {use: 'triage-release'}>, surroundings: Surroundings): Next => {
-	const chosen = chosenRevision(state)?.revision ?? null;
+	const chosen = state.history.cursor === 0 ? state.requestedRevision : chosenRevision(state)?.revision ?? null;
 	const opened = follow(state.opened, event.report, surroundings.now);
 	const lock = opened.value?.triage.lock ?? null;
 	if (state.word !== null && lock !== null && lock.revision !== state.word.revision) {
@@ -161,8 +161,8 @@ const onTriage = (state: ReleaseState, event: Extract<EffectEvent, {use: 'triage
 		return next(read);
 	}
 
-	const at = state.history.cursor === 0 ? 0 : opened.value?.history.revisions.findIndex(({revision}) => revision === chosen) ?? 0;
-	return choose(read, Math.max(at, 0), surroundings);
+	const at = chosen === null ? 0 : opened.value?.history.revisions.findIndex(({revision}) => revision === chosen) ?? 0;
+	return choose({...read, requestedRevision: null}, Math.max(at, 0), surroundings);
 };
 
 const onEffect = (state: ReleaseState, event: EffectEvent, surroundings: Surroundings): Next => {
