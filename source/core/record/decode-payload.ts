@@ -53,7 +53,7 @@ function unpackGzip(input: Uint8Array, {maxBytes}: DecodeLimits): Unpacked {
 	}
 
 	const {code, offset, detail} = unpacked.fault;
-	return {ok: false, fault: makeFault(code, {offset, detail: code === 'too-big' ? `${maxBytes} bytes` : (detail === null ? `at byte ${offset}` : `${detail}, at byte ${offset}`)})};
+	return {ok: false, fault: makeFault(code, {offset, detail: code === 'too-big' ? `${maxBytes} bytes` : [detail, offset === null ? null : `at byte ${offset}`].filter(part => part !== null).join(', ')})};
 }
 
 function decodeJson(bytes: Uint8Array, layers: readonly LayerReport[], payload: number | null): DecodedPayload {

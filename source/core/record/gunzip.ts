@@ -1,76 +1,89 @@
-import {createByteSink, type ByteSink} from './byte-sink.ts';
-import {crc32} from './crc32.ts';
+/**
+Decompresses gzip as Go's `compress/gzip` does for Helm: every member is verified, and nothing may follow the last.
+
+Inflation uses node:zlib because fflate accepts deflate data that Helm rejects (a stored block whose two length
+fields disagree) and does not report where a stream ends, which is needed to find the checksum and trailing bytes.
+*/
+import {Buffer, constants} from 'node:buffer';
+import {crc32, inflateRawSync, type InflateRaw} from 'node:zlib';
 import {hasGzipMagic, readGzipHeader} from './gzip-header.ts';
-import {inflate} from './inflate.ts';
 import type {FaultCode} from './types.ts';
 
 export type GunzipFault = {
 	readonly code: Extract<FaultCode, 'bad-gzip-header' | 'bad-deflate' | 'truncated-gzip' | 'bad-checksum' | 'bad-length' | 'trailing-bytes' | 'too-big'>;
-	readonly offset: number;
-	/** What the code does not say yet; null for nothing. */
+	/** Null inside deflate data, where zlib reports no position. */
+	readonly offset: number | null;
 	readonly detail: string | null;
 };
 
 export type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: GunzipFault};
 
+type Member = {readonly bytes: Uint8Array; readonly end: number};
+
 const trailerSize = 8;
-/** Deflate cannot pack tighter than this; a claimed size beyond it is not believed. */
-const densestRatio = 1032;
+const tooBig: GunzipFault = {code: 'too-big', offset: null, detail: null};
 
-const inflateCodes = {corrupt: 'bad-deflate', end: 'truncated-gzip', limit: 'too-big'} as const;
-const inflateDetails = {corrupt: null, end: 'it ends inside of the compressed data', limit: null} as const;
+const inflate = (input: Buffer, start: number, maxBytes: number): Member | GunzipFault => {
+	try {
+		// Small chunks after the first member keep a stream of many tiny members from allocating 16 KiB each.
+		const options = {info: true, chunkSize: start < 1024 ? 16_384 : 256, maxOutputLength: Math.min(maxBytes + 1, constants.MAX_LENGTH)};
+		// Node's type definitions do not model the result of `info: true`.
+		const {buffer, engine} = inflateRawSync(input.subarray(start), options) as unknown as {buffer: Buffer; engine: InflateRaw};
+		return buffer.length > maxBytes ? tooBig : {bytes: buffer, end: start + engine.bytesWritten};
+	} catch (error) {
+		const {code, message} = error as NodeJS.ErrnoException;
+		if (code === 'ERR_BUFFER_TOO_LARGE') {
+			return tooBig;
+		}
 
-const readUint32 = (bytes: Uint8Array, position: number): number => (bytes[position]! | (bytes[position + 1]! << 8) | (bytes[position + 2]! << 16) | (bytes[position + 3]! << 24)) >>> 0;
+		return code === 'Z_BUF_ERROR'
+			? {code: 'truncated-gzip', offset: input.length, detail: 'it ends inside of the compressed data'}
+			: {code: 'bad-deflate', offset: null, detail: message};
+	}
+};
 
-/** Unpacks the member at `start` onto the sink and gives the position after it. */
-function unpackMember(input: Uint8Array, start: number, sink: ByteSink): number | GunzipFault {
+const readMember = (input: Buffer, start: number, maxBytes: number): Member | GunzipFault => {
 	const header = readGzipHeader(input, start);
 	if (!header.ok) {
 		const {reason, offset, detail} = header.fault;
 		return {code: reason === 'end' ? 'truncated-gzip' : 'bad-gzip-header', offset, detail};
 	}
 
-	const contentStart = sink.length;
-	const stream = inflate(input, header.end, sink);
-	if (!stream.ok) {
-		const {reason, offset} = stream.fault;
-		return {code: inflateCodes[reason], offset, detail: inflateDetails[reason]};
+	const inflated = inflate(input, header.end, maxBytes);
+	if ('code' in inflated) {
+		return inflated;
 	}
 
-	if (stream.end + trailerSize > input.length) {
+	const {bytes, end} = inflated;
+	if (end + trailerSize > input.length) {
 		return {code: 'truncated-gzip', offset: input.length, detail: 'it ends before the checksum and the length'};
 	}
 
-	const checksum = crc32(sink.bytes, contentStart, sink.length);
-	if (readUint32(input, stream.end) !== checksum) {
-		return {code: 'bad-checksum', offset: stream.end, detail: null};
+	if (input.readUInt32LE(end) !== crc32(bytes)) {
+		return {code: 'bad-checksum', offset: end, detail: null};
 	}
 
-	const isLength = readUint32(input, stream.end + 4) === (sink.length - contentStart) >>> 0;
-	return isLength ? stream.end + trailerSize : {code: 'bad-length', offset: stream.end + 4, detail: null};
-}
+	return input.readUInt32LE(end + 4) === bytes.length ? {bytes, end: end + trailerSize} : {code: 'bad-length', offset: end + 4, detail: null};
+};
 
-/**
-Unpacks all members of a gzip stream, in memory bounded by `maxBytes` of output.
-
-Further members are joined, as Go joins them; bytes behind the last that begin no member are an error, as in Go, where other readers ignore them.
-*/
-export function gunzip(input: Uint8Array, maxBytes: number): GunzipResult {
-	const claimed = input.length < trailerSize ? 0 : readUint32(input, input.length - 4);
-	const sink = createByteSink(Math.min(claimed, input.length * densestRatio), maxBytes);
+/** Decompresses and joins all members, and stops as soon as the output exceeds `maxBytes`. */
+export const gunzip = (bytes: Uint8Array, maxBytes: number): GunzipResult => {
+	const input = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+	const members: Uint8Array[] = [];
+	let remaining = maxBytes;
 	let position = 0;
 	do {
-		const next = unpackMember(input, position, sink);
-		if (typeof next !== 'number') {
-			return {ok: false, fault: next};
+		const member = readMember(input, position, remaining);
+		if ('code' in member) {
+			return {ok: false, fault: member};
 		}
 
-		position = next;
-		if (position < input.length && !hasGzipMagic(input, position)) {
-			const detail = `${input.length - position} bytes`;
-			return {ok: false, fault: {code: 'trailing-bytes', offset: position, detail}};
-		}
-	} while (position < input.length);
+		members.push(member.bytes);
+		remaining -= member.bytes.length;
+		position = member.end;
+	} while (hasGzipMagic(input, position));
 
-	return {ok: true, bytes: sink.bytes.subarray(0, sink.length)};
-}
+	return position < input.length
+		? {ok: false, fault: {code: 'trailing-bytes', offset: position, detail: `${input.length - position} bytes`}}
+		: {ok: true, bytes: members.length === 1 ? members[0]! : Buffer.concat(members)};
+};

@@ -1,6 +1,6 @@
 /** The header of a gzip member (RFC 1952), read as Go's `compress/gzip` reads it. */
 /* eslint-disable no-bitwise -- flags and little-endian numbers */
-import {crc32} from './crc32.ts';
+import {crc32} from 'node:zlib';
 
 export type GzipHeaderFault = {readonly reason: 'header' | 'end'; readonly offset: number; readonly detail: string};
 
@@ -69,7 +69,7 @@ export const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResu
 		}
 
 		const stored = bytes[position]! | (bytes[position + 1]! << 8);
-		if (stored !== (crc32(bytes, start, position) & 0xFF_FF)) {
+		if (stored !== (crc32(bytes.subarray(start, position)) & 0xFF_FF)) {
 			return refuse('header', position, 'the checksum of the header is wrong');
 		}
 

@@ -41,7 +41,7 @@ const tiller: Readonly<Record<string, ReadonlyArray<readonly [object: string, na
 
 const refused: Readonly<Record<string, ReadonlyArray<readonly [object: string, code: string, layer: string, offset: number | null]>>> = {
 	'deckhouse-pending-upgrade.nodata.secrets.yaml': [1, 2, 3].map(revision => [`sh.helm.release.v1.deckhouse.v${revision}`, 'no-payload', 'object', null] as const),
-	'ingress.v1.bad-deflate.secret.json': [['sh.helm.release.v1.ingress.v1', 'bad-deflate', 'gzip', 15]],
+	'ingress.v1.bad-deflate.secret.json': [['sh.helm.release.v1.ingress.v1', 'bad-deflate', 'gzip', null]],
 	'plain-text.v1.not-json.secret.yaml': [['sh.helm.release.v1.plain-text.v1', 'bad-json', 'json', 0]],
 	'web.v1.cut.secretlist.json': [['sh.helm.release.v1.web.v1', 'truncated-base64', 'base64', 12]],
 };

@@ -1,9 +1,8 @@
 import {Buffer} from 'node:buffer';
 import process from 'node:process';
-import {constants, deflateRawSync, gunzipSync, gzipSync} from 'node:zlib';
+import {constants, crc32, deflateRawSync, gunzipSync, gzipSync} from 'node:zlib';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {crc32} from '../../../source/core/record/crc32.ts';
 import {gunzip} from '../../../source/core/record/gunzip.ts';
 
 const unlimited = 1e9;
@@ -75,7 +74,7 @@ describe('gunzip refuses', () => {
 		['a text that ends inside of the name', member(8, Buffer.from('n')).subarray(0, 14), 'truncated-gzip 14'],
 		['a text that ends inside of the extra field', member(4, Buffer.of(200, 1)), `truncated-gzip ${member(4, Buffer.of(200, 1)).length}`],
 		['a wrong header checksum', withHeaderChecksum(2, Buffer.alloc(0), 1), 'bad-gzip-header 10'],
-		['a block of the reserved type', changed(10, 0xFF), 'bad-deflate 11'],
+		['a block of the reserved type', changed(10, 0xFF), 'bad-deflate null'],
 		['data cut short', hello.subarray(0, 20), 'truncated-gzip 20'],
 		['a trailer cut short', hello.subarray(0, -3), `truncated-gzip ${hello.length - 3}`],
 		['a wrong checksum', changed(-8, (hello.at(-8)! + 1) % 256), `bad-checksum ${hello.length - 8}`],
@@ -84,11 +83,11 @@ describe('gunzip refuses', () => {
 		['zeros behind, which other readers skip', Buffer.concat([hello, Buffer.alloc(64)]), `trailing-bytes ${hello.length}`],
 		['a second member that is cut', Buffer.concat([hello, hello.subarray(0, 4)]), `truncated-gzip ${hello.length + 4}`],
 		// Stored block whose length and complement disagree: other readers do not look
-		['a stored block of two lengths', Buffer.concat([hello.subarray(0, 10), Buffer.from('010500ffff', 'hex'), Buffer.from('hello')]), 'bad-deflate 15'],
+		['a stored block of two lengths', Buffer.concat([hello.subarray(0, 10), Buffer.from('010500ffff', 'hex'), Buffer.from('hello')]), 'bad-deflate null'],
 		// A match that reaches back before the beginning
-		['a match without a past', Buffer.concat([hello.subarray(0, 10), Buffer.from('4b04220000', 'hex'), Buffer.alloc(8)]), 'bad-deflate 13'],
+		['a match without a past', Buffer.concat([hello.subarray(0, 10), Buffer.from('4b04220000', 'hex'), Buffer.alloc(8)]), 'bad-deflate null'],
 		// A dynamic block with two codes of two bits: half of the codes have no meaning
-		['a code table that is not full', Buffer.concat([hello.subarray(0, 10), Buffer.from('0500240000000000', 'hex')]), 'bad-deflate 14'],
+		['a code table that is not full', Buffer.concat([hello.subarray(0, 10), Buffer.from('0500240000000000', 'hex')]), 'bad-deflate null'],
 	])('%s', (_name, input, fault) => {
 		expect(outcome(input)).toBe(fault);
 	});
@@ -106,7 +105,7 @@ describe('gunzip refuses', () => {
 			if (unpacked.ok) {
 				expect(Buffer.compare(unpacked.bytes, gunzipSync(input))).toBe(0);
 			} else {
-				expect(unpacked.fault.offset).toBeLessThanOrEqual(input.length);
+				expect(unpacked.fault.offset ?? 0).toBeLessThanOrEqual(input.length);
 			}
 		}), {numRuns: 400});
 	});
