@@ -1,37 +1,13 @@
 import {objectAt, textAt, textsAt, type ApiObject} from '../object/api-value.ts';
+import {matchesRequirement} from '../object/selectors.ts';
 import {objectsAt, textListAt} from './read.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-const meets = (expression: ApiObject, labels: Labels): boolean => {
-	const key = textAt(expression, 'key') ?? '';
-	const value = Object.hasOwn(labels, key) ? labels[key]! : null;
-	const values = textListAt(expression, 'values');
-	switch (textAt(expression, 'operator')) {
-		case 'In': {
-			return value !== null && values.includes(value);
-		}
-
-		case 'NotIn': {
-			return value === null || !values.includes(value);
-		}
-
-		case 'Exists': {
-			return value !== null;
-		}
-
-		case 'DoesNotExist': {
-			return value === null;
-		}
-
-		default: {
-			return false;
-		}
-	}
-};
-
-const takesAll = (wanted: Labels, expressions: readonly ApiObject[], labels: Labels): boolean => Object.entries(wanted).every(([key, value]) => Object.hasOwn(labels, key) && labels[key] === value)
-	&& expressions.every(expression => meets(expression, labels));
+const takesAll = (wanted: Labels, expressions: readonly ApiObject[], labels: Labels): boolean => [
+	...Object.entries(wanted).map(([key, value]) => ({key, operator: 'In', values: [value]})),
+	...expressions.map(expression => ({key: textAt(expression, 'key') ?? '', operator: textAt(expression, 'operator'), values: textListAt(expression, 'values')})),
+].every(requirement => matchesRequirement(requirement, labels));
 
 /** Whether a selector of `matchLabels` and `matchExpressions` takes these labels; an empty one takes everything, as the API has it. */
 export const selectorTakes = (selector: ApiObject, labels: Labels): boolean => takesAll(textsAt(selector, 'matchLabels'), objectsAt(selector, 'matchExpressions'), labels);

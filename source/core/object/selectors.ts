@@ -3,10 +3,17 @@ import {isApiObject, objectAt, textAt, textsAt, type ApiObject} from './api-valu
 /** Whether an object is selected. */
 export type Selects = (object: ApiObject) => boolean;
 
-const label = (object: ApiObject, key: string): string | undefined => {
-	const labels = textsAt(objectAt(object, 'metadata'), 'labels');
-	return Object.hasOwn(labels, key) ? labels[key] : undefined;
+/** One entry of `matchExpressions`. Every other form of label selector reduces to these. */
+export type LabelRequirement = {readonly key: string; readonly operator: string | null; readonly values: readonly string[]};
+
+export const matchesRequirement = ({key, operator, values}: LabelRequirement, labels: Readonly<Record<string, string>>): boolean => {
+	const exists = Object.hasOwn(labels, key);
+	const isListed = exists && values.includes(labels[key]!);
+	return operator === (exists ? 'Exists' : 'DoesNotExist') || operator === (isListed ? 'In' : 'NotIn');
 };
+
+const selectBy = (key: string, operator: string, values: readonly string[] = []): Selects =>
+	object => matchesRequirement({key, operator, values}, textsAt(objectAt(object, 'metadata'), 'labels'));
 
 const choiceTerm = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/v;
 const equalTerm = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/v;
@@ -15,20 +22,16 @@ const existsTerm = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/v;
 const labelTerm = (term: string): Selects | null => {
 	const choice = choiceTerm.exec(term)?.groups;
 	if (choice !== undefined) {
-		const values = new Set(choice['values']!.split(',').map(value => value.trim()));
-		return object => {
-			const value = label(object, choice['key']!);
-			return (value !== undefined && values.has(value)) === (choice['operator'] === 'in');
-		};
+		return selectBy(choice['key']!, choice['operator'] === 'in' ? 'In' : 'NotIn', choice['values']!.split(',').map(value => value.trim()));
 	}
 
 	const equal = equalTerm.exec(term)?.groups;
 	if (equal !== undefined) {
-		return object => (label(object, equal['key']!) === equal['value']) === (equal['operator'] !== '!=');
+		return selectBy(equal['key']!, equal['operator'] === '!=' ? 'NotIn' : 'In', [equal['value']!]);
 	}
 
 	const exists = existsTerm.exec(term)?.groups;
-	return exists === undefined ? null : object => (label(object, exists['key']!) === undefined) === (exists['not'] === '!');
+	return exists === undefined ? null : selectBy(exists['key']!, exists['not'] === '!' ? 'DoesNotExist' : 'Exists');
 };
 
 /** The text at a path of keys; empty where there is none, as the API server takes it. */
