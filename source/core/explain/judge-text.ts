@@ -136,9 +136,14 @@ const judgeScope = (scope: Scope, candidates: readonly Candidate[], about: About
 	return faults;
 };
 
+const firstInstall = /\bINSTALLATION\s+FAILED|\b[Hh]elm\s+install\s+failed/v;
+
+/** A first install has no earlier values to lose. */
+const forOperation = (fragment: Fragment, text: string): Fragment => fragment.row === 'values-lost' && firstInstall.test(text) ? {...fragment, row: 'object-invalid', alternatives: []} : fragment;
+
 /** The faults that a message tells of, in the order of its parts. The text is cleaned and unwrapped, at most some thousand characters. */
 export const judgeText = (text: string): readonly Fault[] => {
-	const found = scan([text]).filter(hit => hit !== null).flatMap(({literal, from, to}) => fragmentsOf[literal]!.map(fragment => ({fragment, from: from.column, to: to.column}))).toArray();
+	const found = scan([text]).filter(hit => hit !== null).flatMap(({literal, from, to}) => fragmentsOf[literal]!.map(fragment => ({fragment: forOperation(fragment, text), from: from.column, to: to.column}))).toArray();
 	if (found.length === 0) {
 		return [];
 	}

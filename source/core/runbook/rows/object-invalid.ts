@@ -25,10 +25,10 @@ const judge = (facts: Facts): Finding | null => {
 /** The API server refuses what the chart makes. */
 export const objectInvalid: Row = {
 	id: 'object-invalid',
-	title: 'An object is invalid',
+	title: 'Template error or invalid object',
 	severity: 'warning',
 	words: {
-		meaning: 'The API server does not take an object of the chart: a field that is not known, a value that is not allowed, a key twice, or an output of a post-renderer that is no object.',
+		meaning: 'A template fails to render, often because a value is missing or misspelled, or the API server rejects an object of the chart: a field that is not known, a value that is not allowed, a key twice, or an output of a post-renderer that is no object.',
 		impact: 'The operation failed. A refused creation stops everything behind it; nothing is deleted.',
 		evidence: 'The description names object and field, mostly with the reason.',
 		safe: 'Mend the chart or the value, render it and look at it, then upgrade.',
