@@ -21,6 +21,8 @@ export type LedgerListing = {
 	readonly unread: readonly Problem[];
 	/** Objects in a folder or file that are no records: counted, never fatal. */
 	readonly others: number;
+	/** For files: what was stripped from them, and which were skipped. */
+	readonly notes?: readonly string[];
 };
 
 /**

@@ -48,8 +48,8 @@ describe('decodeFile', () => {
 		['', 0],
 		['Upgrade "api" failed: cannot patch "api" with kind Secret', 1],
 		['done by ada', 1],
-	])('learns the secrets of a release whose description is %j: %d', async (description, count) => {
-		const {session, learned} = sessionOf(ok(described(description)));
+	])('among several records, learns the secrets of a release whose description is %j: %d', async (description, count) => {
+		const {session, learned} = sessionOf(ok(Buffer.concat([described(description), Buffer.from('\n'), described('Install complete')])));
 		await drain(decodeFile(session, {path: '-'}, signal));
 		expect(learned).toHaveLength(count);
 	});

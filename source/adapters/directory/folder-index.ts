@@ -16,7 +16,7 @@ export type OtherName = Omit<OtherObject, 'value'> & {
 };
 
 /** What is kept of a file: metadata, not payloads. */
-export type IndexedFile = {
+export type IndexedFile = Pick<Parsed, 'notes' | 'isSkipped'> & {
 	readonly file: FoundFile;
 	readonly objects: readonly StoredObject[];
 	readonly others: readonly OtherName[];
@@ -60,15 +60,17 @@ const nameOf = ({value, ...name}: OtherObject, position: number): OtherName => (
 	position,
 });
 
-const indexed = (file: FoundFile, {records, others, problems}: Parsed): IndexedFile => ({
+const indexed = (file: FoundFile, {records, others, problems, notes, isSkipped}: Parsed): IndexedFile => ({
 	file,
 	objects: records.map(({object}) => object),
 	others: others.map((other, position) => nameOf(other, position)),
 	newest: newestTime(records.map(({object}) => object), others),
 	problems,
+	notes,
+	isSkipped,
 });
 
-const nothing: Parsed = {records: [], others: [], problems: []};
+const nothing: Parsed = {records: [], others: [], problems: [], notes: [], isSkipped: false};
 
 /** Makes the index of a source; nothing is read yet. Files are read once and again when they changed. */
 export const createFolderIndex = (source: Source): FolderIndex => {

@@ -3,6 +3,7 @@ import {isInScope} from '../../core/ledger/belongs-to.ts';
 import {compareVersions} from '../../core/object/compare-versions.ts';
 import {stateKey, type StoredObject, type StoredRecord} from '../../core/object/stored-object.ts';
 import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
+import {describeSkippedFiles, saveRecordsHint} from '../../core/record/parse-input.ts';
 import type {LedgerListing, LedgerScope, LedgerStore} from '../../ports/ledger-store.ts';
 import type {Step, Steps} from '../../ports/step.ts';
 import type {FolderIndex, IndexedFile} from './folder-index.ts';
@@ -79,13 +80,23 @@ export const createDirectoryLedgerStore = (index: FolderIndex, serverTime: numbe
 			return interrupted(label);
 		}
 
+		const others = sumOf(found.map(file => file.others.length));
+		const unread = shorten(problems);
+		// Only a scenario folder has a server time. Its extra files are expected.
+		const skipped = serverTime === null ? describeSkippedFiles(found.filter(({isSkipped}) => isSkipped).map(({file}) => file.name)) : [];
+		if (found.every(({objects}) => objects.length === 0) && (unread.length > 0 || (skipped.length > 0 && others === 0))) {
+			const reasons = [...unread.map(({message}) => message), ...skipped].join(' ');
+			return fail(unread[0]?.code ?? 'no-records', `No Helm records could be read. ${reasons}`, unread[0]?.hint ?? saveRecordsHint);
+		}
+
 		return ok({
 			objects: onceEach(found.flatMap(({objects}) => objects)).filter(object => isInScope(object, scope)),
 			serverTime: serverTime ?? newestOf(found.map(({newest}) => newest)),
 			serverTimeIsFloor: true,
 			narrowedTo: null,
-			unread: shorten(problems),
-			others: sumOf(found.map(({others}) => others.length)),
+			unread,
+			others,
+			notes: [...found.flatMap(({notes}) => notes), ...skipped],
 		});
 	}
 

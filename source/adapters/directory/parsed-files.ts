@@ -25,10 +25,12 @@ export const createParsedFiles = (source: Source): {readonly parse: (file: Found
 			}
 
 			const parsed = await source.parse(file, signal);
-			if (parsed.ok && file.size >= worthKeeping) {
-				total += file.size - (kept.get(file.path)?.size ?? 0);
+			// A compressed file takes more memory than disk space.
+			const size = Math.max(file.size, parsed.ok ? parsed.value.records.reduce((sum, {raw}) => sum + raw.length, 0) : 0);
+			if (parsed.ok && size >= worthKeeping) {
+				total += size - (kept.get(file.path)?.size ?? 0);
 				kept.delete(file.path);
-				kept.set(file.path, {stamp: file.stamp, size: file.size, parsed: parsed.value});
+				kept.set(file.path, {stamp: file.stamp, size, parsed: parsed.value});
 				for (const [path, oldest] of kept) {
 					if (total <= budget || kept.size === 1) {
 						break;

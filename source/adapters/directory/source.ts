@@ -2,7 +2,7 @@ import {stat} from 'node:fs/promises';
 import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {FileSystem} from '../../ports/file-system.ts';
-import {parseFile, parseNamedFile, type Parsed} from './parse-file.ts';
+import {parseFile, type Parsed} from './parse-file.ts';
 import {describeFile, walk, type FoundFile, type Walked} from './walk.ts';
 
 /** Where objects come from: a folder, one file, or something that can be read only once (standard input, a pipe). */
@@ -24,13 +24,18 @@ export type SourceOptions = {
 	readonly maxDecodedBytes: number;
 };
 
-const folderSource = (folder: string, {readInput, maxFileBytes}: SourceOptions): Source => ({
+const folderSource = (folder: string, {readInput, maxFileBytes, maxDecodedBytes}: SourceOptions): Source => ({
 	label: folder,
 	folder,
 	find: signal => walk(folder, signal),
 	async parse(file, signal) {
+		// An editor's swap file would pass for a damaged copy of the file being edited.
+		if (/(?:^|[\/\\])\./v.test(file.name)) {
+			return ok({records: [], others: [], problems: [], notes: [`Skipped hidden file ${file.name}.`], isSkipped: false});
+		}
+
 		const bytes = await readInput(file.path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseFile(bytes.value, file)) : bytes;
+		return bytes.ok ? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
 	},
 });
 
@@ -46,7 +51,7 @@ const fileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: So
 	},
 	async parse({name}, signal) {
 		const bytes = await readInput(path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseNamedFile(bytes.value, name, maxDecodedBytes)) : bytes;
+		return bytes.ok ? ok(parseFile(bytes.value, {name, promised: true}, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
 	},
 });
 
@@ -62,7 +67,7 @@ const streamSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: 
 	};
 	const readOnce = async (signal: AbortSignal): Promise<Result<Parsed>> => {
 		const bytes = await readInput(path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseNamedFile(bytes.value, label, maxDecodedBytes)) : bytes;
+		return bytes.ok ? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
 	};
 
 	let read: Promise<Result<Parsed>> | null = null;

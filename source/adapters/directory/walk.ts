@@ -23,13 +23,12 @@ const collator = new Intl.Collator('en', {numeric: true});
 
 const promising = new Set(['.yaml', '.yml', '.json']);
 
-/** Compressed dumps are not unpacked, but they are named: an empty list beside them would say that there is nothing. */
 const isPackedDump = (name: string): boolean => /\.(?:ya?ml|json)\.gz$/iv.test(name);
 
 const promises = (name: string): boolean => promising.has(path.extname(name).toLowerCase()) || isPackedDump(name);
 
-/** A record saved under its own name (`sh.helm.release.v1.api.v14`) has an extension only for those who look at dots. */
-const mayHold = (name: string): boolean => promises(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
+/** The data files of a scenario folder. Its other files are prose and logs, which may quote objects. */
+const isScenarioData = (name: string): boolean => promises(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
 
 /** Velero writes each object once more below `VERSION-preferredversion`, beside `namespaces` or `cluster`. */
 const isSecondCopy = (entry: Dirent, siblings: readonly Dirent[]): boolean => /^v\d\w*(?:-preferredversion)?$/v.test(entry.name) && siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
@@ -61,14 +60,16 @@ const look = async (target: string): Promise<Looked> => {
 };
 
 /**
-Finds the files below a folder that may hold objects, in the order of their names: `.yaml`, `.yml`, `.json`, these compressed, and files without extension.
+Finds the files below a folder, whatever their extension, in the order of their names.
 
-Hidden files and `scenario.json` are left out. Symbolic links are followed; what was seen already, a circle included, is not entered again. Whatever cannot be read is named and does not stop the walk.
+Hidden folders such as `.git`, and `scenario.json`, are left out. Symbolic links are followed; what was seen already, a circle included, is not entered again. Whatever cannot be read is named and does not stop the walk.
 
 @yields Files and problems, folder by folder.
 */
 export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<Walked, void, void> {
 	const seen = new Set<string>();
+	const scenario = await look(path.join(root, 'scenario.json'));
+	const mayHold = (name: string): boolean => scenario.stats === null || (isScenarioData(name) && !path.basename(name).startsWith('.'));
 
 	async function * enter(folder: string): AsyncGenerator<Walked, void, void> {
 		const name = path.relative(root, folder);
@@ -81,7 +82,7 @@ export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<
 		}
 
 		const named = entries
-			.filter(entry => !entry.name.startsWith('.') && entry.name !== 'scenario.json' && !isSecondCopy(entry, entries) && (!entry.isFile() || mayHold(entry.name)))
+			.filter(entry => (entry.isFile() || !entry.name.startsWith('.')) && entry.name !== 'scenario.json' && !isSecondCopy(entry, entries) && (!entry.isFile() || mayHold(entry.name)))
 			.map(({name: last}) => path.join(folder, last))
 			.toSorted(collator.compare);
 		for (let first = 0; first < named.length; first += atOnce) {

@@ -1,76 +1,218 @@
-import type {ExitCode, Problem} from '../../core/problem/problem.ts';
-import type {DecodedRecord} from '../../core/record/types.ts';
-import {shown} from '../../core/text/shown.ts';
+import {readHistory} from '../../core/ledger/read-history.ts';
+import {releaseNameOf} from '../../core/ledger/identity.ts';
+import type {History} from '../../core/ledger/types.ts';
+import {parseRecordName} from '../../core/object/record-name.ts';
+import {fail, ok, type ExitCode, type Problem, type Result} from '../../core/problem/problem.ts';
+import {saveRecordsHint} from '../../core/record/parse-input.ts';
 import {plural} from '../../core/text/plural.ts';
-import {decodeFile, type DecodedFile} from '../../use-cases/decode-file.ts';
+import {shown} from '../../core/text/shown.ts';
+import type {Session} from '../../ports/session.ts';
+import {unreadable} from '../../use-cases/choose-revision.ts';
+import {extractRelease} from '../../use-cases/decode-extract.ts';
+import {decodeFile, decodeStored, type DecodedFile, type LocalSession} from '../../use-cases/decode-file.ts';
+import {partOfRevision, parts, type Part} from '../../use-cases/show-part.ts';
 import type {Command, Context} from '../command.ts';
 import type {Output} from '../output/output.ts';
+import {valued, yes} from '../../core/command/flags.ts';
 import {expectWords} from '../parse/words.ts';
 import {decodeJson} from './decode/json.ts';
 import {decodeText} from './decode/text.ts';
+import {journalReveal} from './show/journal-reveal.ts';
+import {parsePart} from './show/parse-part.ts';
+import {printPart} from './show/print-part.ts';
 
-/** `decode`: needs no cluster. Exits 0 when every record decodes, 8 when one has a fault, 4 when there is none. */
 export const decode: Command = {
 	name: 'decode',
-	summary: 'decode Helm records from a file and say which layer of a broken one broke',
-	usage: ['decode FILE', 'decode -'],
+	summary: 'Decode a release Secret from a file, a pipe or the cluster',
+	usage: ['decode [SOURCE]', 'decode [SOURCE] PART', 'decode [SOURCE] --extract DIR'],
 	notes: [
-		'Reads a Secret, a ConfigMap or a List of them as YAML or JSON, many documents in one file, or a bare payload cut at any of its layers. A lone - reads standard input.',
-		'Exits 0 when every record decodes, 8 when one has a fault, 4 when there is none.',
+		'SOURCE is a file, piped input (with or without -), or a Secret name such as sh.helm.release.v1.api.v3, read from the cluster or from --from. A file may contain Secrets, ConfigMaps or bare payloads, and may be compressed or archived.',
+		'PART is values, manifest, hooks, notes, metadata or record. When output is redirected, values, manifest, hooks and record need --reveal or --redacted.',
+		'Exits 0 if every record decodes, 8 if one is damaged, 4 if there is none, 2 if the input cannot be read.',
 	],
-	flags: [],
+	flags: [
+		yes('all', 'with values: include the chart\'s defaults'),
+		yes('reveal', 'with PART: print secrets as stored; recorded in the journal'),
+		yes('redacted', 'with PART: allow redacted output to a file or pipe'),
+		valued('extract DIR', 'text', 'write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal'),
+	],
 	outputs: ['table', 'json'],
 	async run(context) {
-		const named = expectWords(context.words, 1, 1, decode);
-
-		return named.ok ? decodeOne(named.value[0]!, context) : context.output.problem(named.problem);
+		const result = await runDecode(context);
+		return result.ok ? result.value : context.output.problem(result.problem);
 	},
 };
 
-const decodeOne = async (path: string, {output, openLocal, format, signal}: Context): Promise<ExitCode> => {
-	const result = await output.drain(decodeFile(await openLocal(), {path}, signal));
+type Arguments = {readonly source: string; readonly part: Part | null; readonly directory: string | null};
 
-	if (!result.ok) {
-		return output.problem(result.problem);
+type Input = DecodedFile & {readonly session: Session | LocalSession};
+
+const parseArguments = (context: Context): Result<Arguments> => {
+	const {words, flags, options, canAsk: isInteractive} = context;
+	const defaultSource = options.from ?? (isInteractive ? null : '-');
+	const isSourceOmitted = words.length === 0 || (words.length === 1 && parts.some(part => part === words[0]));
+	const positional = expectWords(isSourceOmitted && defaultSource !== null ? [defaultSource, ...words] : words, 1, 2, decode);
+	if (!positional.ok) {
+		return positional;
 	}
 
-	const {records, others} = result.value;
-
-	if (format === 'json') {
-		output.json(decodeJson(records, others, output));
-	} else if (records.length > 0) {
-		output.print(await decodeText(records, output));
+	const [source = '-', partName] = positional.value;
+	const directory = flags.text('extract');
+	if (directory !== null && (partName !== undefined || flags.yes('redacted') || flags.yes('all'))) {
+		return fail('usage', '--extract writes the whole record as stored, so it cannot be combined with PART, --all or --redacted.');
 	}
 
-	remarks(result.value, output);
-	return records.length === 0 ? output.problem(noRecords(path, result.value)) : exitCode(records);
+	if (partName === undefined) {
+		return directory === null && (flags.yes('reveal') || flags.yes('all'))
+			? fail('usage', '--reveal and --all need a PART.', 'For example: `helm-triage decode SOURCE values --reveal`.')
+			: ok({source, part: null, directory});
+	}
+
+	const part = parsePart(partName, context);
+	return part.ok ? ok({source, part: part.value, directory}) : part;
 };
 
-const exitCode = (records: readonly DecodedRecord[]): ExitCode => records.some(({fault}) => fault !== null) ? 8 : 0;
+/** A file that is named like a Secret takes precedence over the cluster, unless `--from` or `--demo` is given. */
+const readSource = async (source: string, {open, openLocal, options, output, signal}: Context): Promise<Result<Input>> => {
+	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//v, '');
+	const recordName = parseRecordName(objectName);
+	if (recordName === null || (options.from === null && !options.demo)) {
+		const session = await openLocal();
+		const file = await output.drain(decodeFile(session, {path: source}, signal));
+		if (file.ok) {
+			return ok({...file.value, session});
+		}
 
-/** What was not decoded is said beside the data. */
-const remarks = ({records, others, faults}: DecodedFile, output: Output): void => {
-	for (const {message, line} of faults) {
-		output.remark(shown`Line ${line}: ${output.line(message)}`);
+		if (recordName === null || file.problem.code !== 'not-found') {
+			return file;
+		}
+	}
+
+	const session = await open();
+	if (!session.ok) {
+		return session;
+	}
+
+	const stored = await output.drain(decodeStored(session.value, {namespace: options.namespace, name: recordName.release, objectName}, signal));
+	return stored.ok ? ok({...stored.value, session: session.value}) : stored;
+};
+
+const printNotes = ({records, others, faults, notes}: Input, output: Output): void => {
+	for (const note of [...notes, ...faults.map(({file, line, message}) => `Line ${line}: ${message} (${file})`)]) {
+		output.remark(output.line(note));
 	}
 
 	if (records.length > 0 && others > 0) {
-		output.remark(shown`${plural(others, 'other object')} beside ${plural(records.length, 'record')}, not looked at.`);
+		output.remark(shown`Skipped ${plural(others, 'other object')}.`);
 	}
 };
 
-const noRecords = (path: string, {kind, others}: DecodedFile): Problem => {
-	const name = path === '-' ? 'Standard input' : path;
-	const found: Readonly<Record<DecodedFile['kind'], string>> = {
+const noRecords = (source: string, {kind, others}: Input): Problem => {
+	const reasons: Readonly<Record<Input['kind'], string>> = {
 		empty: 'is empty',
-		objects: `holds no Helm record, only ${plural(others, 'other object')}`,
-		payload: 'holds no Helm record',
-		text: 'holds neither objects nor the payload of a record',
-		binary: 'is binary, but not compressed by gzip as the payload of a record is',
+		objects: `contains no Helm record, only ${plural(others, 'other object')}`,
+		payload: 'contains no Helm record',
+		text: 'contains neither Kubernetes objects nor a release payload',
+		binary: 'is binary data without Helm records',
 	};
-	return {
-		code: 'no-records',
-		message: `${name} ${found[kind]}.`,
-		hint: 'Give a Secret or ConfigMap of Helm as YAML or JSON (`kubectl get secret NAME -o yaml`), a List of them, or the payload of one.',
-	};
+	return {code: 'no-records', message: `${source === '-' ? 'Standard input' : source} ${reasons[kind]}.`, hint: saveRecordsHint};
+};
+
+/** Returns the input's only record as a history of one revision. */
+const selectRecord = ({records, stored}: Input): Result<History> => {
+	const decoded = records[0]!;
+	const object = stored[0]?.object;
+	if (records.length > 1) {
+		return fail('usage', `The input contains ${records.length} records, but PART and --extract need exactly one.`, `Select one by name: \`helm-triage decode ${object?.name ?? 'SECRET'} PART --from FILE\`.`);
+	}
+
+	if (object === undefined || (decoded.release === null && decoded.fault !== null)) {
+		return fail('record-fault', decoded.fault!.message, decoded.fault!.hint);
+	}
+
+	const release = {namespace: object.namespace, name: releaseNameOf(object), driver: object.driver, revision: null};
+	return ok(readHistory(release, [{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded}]));
+};
+
+const printRecordPart = async (history: History, part: Part, {session}: Input, {flags, format, options, output, signal}: Context): Promise<Result<null>> => {
+	const reveal = flags.yes('reveal');
+	const content = await partOfRevision(session, {history, revision: history.revisions[0]!, part, reveal, all: flags.yes('all')}, signal);
+	if (!content.ok) {
+		return content;
+	}
+
+	const journalled = reveal ? await journalReveal(session, content.value, options.environment) : ok(null);
+	if (journalled.ok) {
+		printPart(content.value, {format: format === 'table' ? 'text' : format, reveal, output});
+	}
+
+	return journalled;
+};
+
+const extract = async (history: History, directory: string, {session}: Input, {format, options, output}: Context): Promise<Result<null>> => {
+	const revision = history.revisions[0]!;
+	const release = revision.record.decoded?.release ?? null;
+	if (release === null) {
+		return unreadable(history, revision);
+	}
+
+	const journalled = await journalReveal(session, {release: {...history.release, revision: revision.revision}, part: 'record'}, options.environment);
+	const extraction = journalled.ok ? await extractRelease(release, directory) : journalled;
+	if (!extraction.ok) {
+		return extraction;
+	}
+
+	const {written, skipped} = extraction.value;
+	if (format === 'json') {
+		output.json({directory: output.line(directory), written: written.map(name => output.line(name)), skipped: skipped.map(name => output.line(name))});
+	} else {
+		output.print(shown`Extracted ${plural(written.length, 'file')} to ${output.line(directory)}. Secrets in them are not redacted.`);
+	}
+
+	output.remark(written.includes('chart/Chart.yaml')
+		? shown`Helm does not store subcharts. If the chart has dependencies, restore them with \`helm dependency update\`.`
+		: shown`The input does not contain the chart.`);
+	return skipped.length === 0 ? ok(null) : fail('record-fault', `Skipped chart files with unsafe or duplicate names: ${skipped.join(', ')}.`, 'Inspect them with `helm-triage decode SOURCE record --reveal`.');
+};
+
+const outputRecord = async ({part, directory}: Arguments, input: Input, context: Context): Promise<Result<null>> => {
+	const history = selectRecord(input);
+	if (!history.ok) {
+		return history;
+	}
+
+	const result = await (part === null ? extract(history.value, directory!, input, context) : printRecordPart(history.value, part, input, context));
+	const {fault} = input.records[0]!;
+	return result.ok && fault !== null ? fail('record-fault', fault.message, fault.hint) : result;
+};
+
+const runDecode = async (context: Context): Promise<Result<ExitCode>> => {
+	const {output, format} = context;
+	const parsed = parseArguments(context);
+	if (!parsed.ok) {
+		return parsed;
+	}
+
+	const {source, part, directory} = parsed.value;
+	const input = await readSource(source, context);
+	if (!input.ok) {
+		return input;
+	}
+
+	const {records, others, problems, session} = input.value;
+	const isSummary = part === null && directory === null;
+	if (isSummary && format === 'json') {
+		output.json(decodeJson(records, others, output));
+	} else if (isSummary && records.length > 0) {
+		output.print(await decodeText(records, output, session.redactor));
+	}
+
+	printNotes(input.value, output);
+	const [inputExitCode] = problems.map(problem => output.problem(problem));
+	if (records.length === 0) {
+		return ok(inputExitCode ?? output.problem(noRecords(source, input.value)));
+	}
+
+	const result = isSummary ? ok(null) : await outputRecord(parsed.value, input.value, context);
+	return result.ok ? ok(records.some(({fault}) => fault !== null) ? 8 : inputExitCode ?? 0) : result;
 };

@@ -1,12 +1,13 @@
 /** Reads the objects of a dump: YAML or JSON, Lists, many documents, streams. */
+import {readYaml} from '../manifest/read-yaml.ts';
+import {tooDeep} from '../manifest/yaml/compose.ts';
 import {objectAt, textAt} from './api-value.ts';
 import {storedObjectFromApi} from './from-api.ts';
 import {objectsOf, type Candidate} from './objects-of.ts';
 import {payloadOf} from './payload-of.ts';
 import {readJsonValues, type ReadValues} from './read-json.ts';
-import {readYamlValue} from './read-yaml.ts';
 import {recordKindOf, type RecordKind} from './record-kind.ts';
-import {splitDocuments} from './split-documents.ts';
+import {countLines, splitDocuments, type DocumentText} from './split-documents.ts';
 import type {StoredObject, StoredRecord} from './stored-object.ts';
 
 /** An object that is no record. */
@@ -60,6 +61,21 @@ const toOther = ({value, kindHint, versionHint}: Candidate): OtherObject | null 
 		};
 };
 
+/** Text without any of these keys cannot be a Kubernetes object, so its syntax errors do not matter. */
+const objectKey = /\b(?:apiVersion|kind|metadata|items|data|stringData|release)["']?[\t ]{0,100}:/v;
+
+/** Uses the Helm-exact reader: kubectl writes and reads dumps with the same YAML library as Helm. */
+const readYamlValue = (text: string): ReadValues => {
+	if (!objectKey.test(text)) {
+		return {values: [], faults: []};
+	}
+
+	const yaml = readYaml(text);
+	return yaml.ok
+		? {values: [{value: yaml.value, text, line: 1}], faults: []}
+		: {values: [], faults: [{message: yaml.message === tooDeep ? 'it is nested too deeply' : `this is not YAML: ${yaml.message}`, line: countLines(text.trimEnd().slice(0, yaml.offset)) + 1}]};
+};
+
 /** YAML in flow style begins like JSON. */
 const readDocument = (text: string): ReadValues => {
 	if (!/^\s*[\[\{]/v.test(text)) {
@@ -84,26 +100,30 @@ Reads all objects of a text: those that are records, those that are not, and the
 
 `origin` names the text; each record's origin adds its document (`dump.yaml#2`) and its place in a list (`dump.yaml#1/items[3]`). A record's `raw` is the text of its document, or, for an item of a list, its JSON. Values that are no API objects (a values file, a number) are in none of the three.
 */
-export const readObjects = (text: string, origin: string): ReadObjects => {
-	const candidates: Candidate[] = [];
-	const faults: ObjectsFault[] = [];
+export const readObjects = (text: string, origin: string): ReadObjects => readSections([{text: text.replace(/^\u{FEFF}/v, ''), line: 1}], origin);
+
+/** Like `readObjects`, for several sections of one file. Documents are numbered across all of them. */
+export const readSections = (sections: readonly DocumentText[], origin: string): ReadObjects => {
+	const documents = sections.flatMap(section => splitDocuments(section.text).map(({text, line}) => ({text, line: section.line + line - 1})));
+	const candidates: Array<readonly Candidate[]> = [];
+	const faults: Array<readonly ObjectsFault[]> = [];
 	let position = 0;
-	for (const {text: part, line} of splitDocuments(text.replace(/^\u{FEFF}/v, ''))) {
+	for (const {text: part, line} of documents) {
 		const read = readDocument(part);
-		faults.push(...faultsOf(read, part, line));
+		faults.push(faultsOf(read, part, line));
 		for (const {value, text: raw} of read.values) {
 			position++;
-			candidates.push(...objectsOf(value, {raw: () => raw, origin: `${origin}#${position}`, kindHint: null, versionHint: null}));
+			candidates.push(objectsOf(value, {raw: () => raw, origin: `${origin}#${position}`, kindHint: null, versionHint: null}));
 		}
 
 		// A document that could not be read keeps its number
 		position += Number(read.values.length === 0 && read.faults.length > 0);
 	}
 
-	const read = candidates.map(candidate => ({candidate, record: toRecord(candidate)}));
+	const read = candidates.flat().map(candidate => ({candidate, record: toRecord(candidate)}));
 	return {
 		records: read.map(({record}) => record).filter(record => record !== null),
 		others: read.filter(({record}) => record === null).map(({candidate}) => toOther(candidate)).filter(other => other !== null),
-		faults,
+		faults: faults.flat(),
 	};
 };

@@ -26,6 +26,8 @@ export type StoredObject = {
 	/** The Secret's type; null for a ConfigMap and where only metadata was asked for. */
 	readonly type: string | null;
 	readonly labels: Readonly<Record<string, string>>;
+	/** Set for a payload that came without its Secret: the real labels are unknown, and `labels` repeats the body. */
+	readonly hasInferredLabels?: true;
 	readonly annotations: Readonly<Record<string, string>>;
 	/** `creationTimestamp`: RFC 3339 with second resolution, the server's clock. */
 	readonly createdAt: string | null;

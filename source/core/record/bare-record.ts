@@ -1,9 +1,15 @@
 /** Records made of a payload alone: decoded, and put into a Secret made up for them. */
 import {Buffer} from 'node:buffer';
+import {readYaml} from '../manifest/read-yaml.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
-import type {BarePayload} from './bare-payload.ts';
+import {barePayloadsOf, type BarePayload} from './bare-payload.ts';
 import {decodePayload, type DecodeLimits} from './decode-payload.ts';
+import {isMapping} from './json-kinds.ts';
+import {parseJson} from './parse-json.ts';
 import type {DecodedRecord, Fault, Release} from './types.ts';
+
+/** `stripped` names what had to be removed before the payload decoded. */
+export type BareRecord = {readonly stored: StoredRecord; readonly decoded: DecodedRecord; readonly stripped?: string};
 
 /** The payload as a Secret holds it, whatever layer it was cut at. */
 const asSecretPayload = ({entry, bytes}: BarePayload): string => {
@@ -15,7 +21,7 @@ const asSecretPayload = ({entry, bytes}: BarePayload): string => {
 /** The name that Helm would give the object; empty when the body does not say it. */
 const nameOf = (release: Release | null): string => release?.name === undefined || release.name === null ? '' : `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
 
-const storeBare = (payload: BarePayload, release: Release | null, position: number): StoredRecord => ({
+const storeBare = (payload: BarePayload, release: Release | null, origin: string): StoredRecord => ({
 	object: {
 		driver: 'secret',
 		kind: 'Secret',
@@ -24,11 +30,12 @@ const storeBare = (payload: BarePayload, release: Release | null, position: numb
 		uid: null,
 		resourceVersion: null,
 		type: null,
-		labels: {},
+		labels: release === null ? {} : {owner: 'helm', name: release.name ?? '', status: release.status ?? '', version: String(release.version ?? 0)},
+		hasInferredLabels: true,
 		annotations: {},
 		createdAt: null,
 		writers: [],
-		origin: `payload#${position}`,
+		origin,
 	},
 	payload: asSecretPayload(payload),
 	raw: payload.entry === 'gzip' ? asSecretPayload(payload) : Buffer.from(payload.bytes).toString(),
@@ -39,13 +46,68 @@ const askForCluster = (fault: Fault | null): Fault | null => fault === null || f
 	? fault
 	: {...fault, hint: `First see whether the record in the cluster is the same; a copy may have lost something. ${fault.hint}`};
 
-/** Decodes payloads that were cut out of their objects. */
-export const decodeBare = (payloads: readonly BarePayload[], limits: DecodeLimits): {readonly records: readonly DecodedRecord[]; readonly stored: readonly StoredRecord[]} => {
-	const decoded = payloads.map(payload => ({payload, body: decodePayload(payload.bytes, payload.entry, limits)}));
+export const decodeBare = (payload: BarePayload, origin: string, limits: DecodeLimits): BareRecord => {
+	const body = decodePayload(payload.bytes, payload.entry, limits);
 	return {
-		records: decoded.map(({body}) => ({
+		stored: storeBare(payload, body.release, origin),
+		decoded: {
 			object: {kind: null, namespace: null, name: null}, driver: null, ...body, fault: askForCluster(body.fault), mismatches: [], helm2: null,
-		})),
-		stored: decoded.map(({payload, body}, index) => storeBare(payload, body.release, index + 1)),
+		},
 	};
+};
+
+/** Removes the key that `kubectl get secret -o jsonpath={.data}` prints around the payload. */
+const withoutKey = (text: string): string => {
+	const trimmed = text.trim();
+	const inner = trimmed.startsWith('{') && trimmed.endsWith('}') ? trimmed.slice(1, -1).trimStart() : trimmed;
+	const key = /^(?<quote>["']?)release\k<quote>[\t ]*:/v.exec(inner)?.[0];
+	return key === undefined ? text : inner.slice(key.length);
+};
+
+/** Converts `helm status -o yaml` to JSON, and returns any other text unchanged. */
+const statusYamlToJson = (text: string): string => {
+	const yaml = text.includes('  last_deployed:') && /^info:/mv.test(text) ? readYaml(text) : null;
+	return yaml?.ok === true ? JSON.stringify(yaml.value) : text;
+};
+
+type Repair = {readonly text: string; readonly stripped?: string};
+
+/** Readings to try for a payload that does not decode. The gzip checksum rules out a wrong guess. */
+const listRepairs = (text: string, {release}: DecodedRecord): readonly Repair[] => {
+	if (release !== null) {
+		// `helm status` drops the chart and adds live resources, which Helm cannot decode in a stored record.
+		const value = parseJson(text);
+		const info = isMapping(value) && value['chart'] === undefined ? value['info'] ?? null : null;
+		return isMapping(value) && isMapping(info) && Object.hasOwn(info, 'resources')
+			? [{text: JSON.stringify({...value, info: {...info, resources: undefined}}), stripped: 'the live resources in `helm status` output'}]
+			: [];
+	}
+
+	// `-o jsonpath` prints no final newline, so the next payload or the user name of the next prompt follows directly.
+	const end = text.search(/[^\d+\/=A-Za-z]/v);
+	const hasPrompt = end > 0 && /[#$%>](?: |$)/v.test(text.slice(end, end + 200));
+	return [
+		{text: text.replaceAll(/SDRzSUFBQUFB|H4sIAAAAAAA/gv, ' $&')},
+		...Array.from({length: hasPrompt ? 9 : 0}, (_, groups) => ({text: text.slice(0, end - (end % 4) - (groups * 4)), stripped: 'shell prompts'})),
+	];
+};
+
+/** Decodes text that consists of payloads or of one release as JSON or YAML. Returns nothing for other text. */
+export const readBareRecords = (text: string, origin: string, limits: DecodeLimits): readonly BareRecord[] => {
+	if (/^\{\s*"(?:apiVersion|kind)"/v.test(text)) {
+		return [];
+	}
+
+	const decodeAll = (source: string): readonly BareRecord[] => barePayloadsOf(source).map((payload, index) => decodeBare(payload, `${origin}#${index + 1}`, limits));
+	const source = withoutKey(statusYamlToJson(text));
+	const records = decodeAll(source);
+	const failed = records.find(({decoded}) => !decoded.ok && decoded.fault?.code !== 'too-big');
+	for (const {text: candidate, ...note} of failed === undefined ? [] : listRepairs(source, failed.decoded)) {
+		const repaired = decodeAll(candidate);
+		if (repaired.length >= records.length && repaired.every(({decoded}) => decoded.ok)) {
+			return repaired.map(record => ({...record, ...note}));
+		}
+	}
+
+	return records;
 };

@@ -25,6 +25,17 @@ const utf16Of = (bytes: Uint8Array): string | null => {
 	return first === 0 && second !== 0 && third === 0 && fourth !== 0 ? bigEndian(bytes) : null;
 };
 
+/** Logs pick up stray NULs, and runs of them when they are truncated in place. Binary formats have them throughout. */
+const isBinary = (bytes: Uint8Array): boolean => {
+	if (!bytes.includes(0)) {
+		return !isUtf8(bytes) && bytes.some(isForeignControl);
+	}
+
+	const sample = bytes.subarray(0, 65_536);
+	const controls = sample.filter((byte, index) => isForeignControl(byte) && (byte !== 0 || sample[index - 1] !== 0)).length;
+	return controls * 40 > sample.filter(byte => byte !== 0).length;
+};
+
 /**
 The text of a file; null for a binary one.
 
@@ -36,5 +47,5 @@ export const textOfInput = (bytes: Uint8Array): string | null => {
 		return wide.includes('\0') ? null : wide;
 	}
 
-	return bytes.includes(0) || (!isUtf8(bytes) && bytes.some(isForeignControl)) ? null : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString().replace(/^\u{FEFF}/v, '');
+	return isBinary(bytes) ? null : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString().replaceAll('\0', '').replace(/^\u{FEFF}/v, '');
 };

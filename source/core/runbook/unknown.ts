@@ -39,6 +39,16 @@ const unsaved = ({drift}: Pick<Facts, 'drift'>): readonly Unknown[] => {
 	return unseen.length === 0 ? [] : [{what: `whether ${objectsInWords(unseen)} ${unseen.length === 1 ? 'is' : 'are'} there and as stored: nothing of ${unseen.length === 1 ? 'its kind' : 'their kinds'} was saved`, verb: null}];
 };
 
+/** Whether the records come from saved files, where a missing revision may simply not have been saved. */
+export const isFromFiles = ({nowIsFloor, apis}: Facts): boolean => nowIsFloor && !apis.known;
+
+/** Whether saved files lack revisions that existed: older ones, or the one that superseded the newest. */
+export const isPartialHistory = (facts: Facts): boolean => {
+	const {revisions} = facts.history;
+	const numbers = new Set(revisions.map(({revision}) => revision ?? 0));
+	return isFromFiles(facts) && (numbers.size < Math.max(0, ...numbers) || revisions[0]?.status === 'superseded');
+};
+
 /** What the verdict does not rest on, because nobody read it: so that it is not taken for absent. */
 export const unknownOf = (facts: Facts): readonly Unknown[] => {
 	const {
@@ -47,6 +57,8 @@ export const unknownOf = (facts: Facts): readonly Unknown[] => {
 	return [
 		...(history.revisions.some(({record}) => (record.decoded?.helm2 ?? null) !== null) ? [{what: 'what records of Helm 2 hold: their bodies are not read, and Helm 3 and 4 do not see them', verb: null}] : []),
 		...(history.complete ? [] : [{what: 'bodies of some records: only their labels were read', verb: 'get secrets'}]),
+		...(isPartialHistory(facts) ? [{what: 'other revisions: they are not in the input', verb: null}] : []),
+		...(history.revisions.some(({record}) => record.object.hasInferredLabels === true) ? [{what: 'labels: the input has the release without its Secret', verb: null}] : []),
 		...part(drift, 'how live differs from what Helm stored'),
 		...(drift.known ? drift.value.report.unknown : []),
 		...unsaved(facts),

@@ -142,13 +142,18 @@ describe('a folder', () => {
 		expect(bodies).toEqual([jsonOf('api', 2), jsonOf('web', 8), jsonOf('api', 1), jsonOf('web', 7)]);
 	});
 
-	it('leaves other files alone', async () => {
+	it('reads files with any extension and lists those it skips', async () => {
 		await put('readme', 'Saved before the migration.\nNothing else: here\n');
 		await put('notes.txt', json(secret('api', 1)));
 		await put('.hidden.yaml', json(secret('api', 2)));
 		await put('.git/config', '[core]\n');
 		await put('program', new Uint8Array([0x7F, 0x45, 0x4C, 0x46, 0, 0, 0, 0xFF]));
-		expect(await listAll()).toMatchObject({objects: [], others: 0, unread: []});
+		expect(await listAll()).toMatchObject({
+			objects: [{origin: 'notes.txt#1'}],
+			others: 0,
+			unread: [],
+			notes: ['Skipped hidden file .hidden.yaml.', 'Skipped (no Helm records or Kubernetes objects): program, readme.'],
+		});
 	});
 
 	it('names what could not be read, and reads the rest', async () => {
@@ -162,7 +167,7 @@ describe('a folder', () => {
 		expect(messages).toHaveLength(4);
 		expect(messages).toEqual(expect.arrayContaining([
 			expect.stringMatching(/^broken\.yaml line [12]: /v) as string,
-			expect.stringContaining('archive.json is compressed') as string,
+			expect.stringContaining('archive.json cannot be decoded') as string,
 			expect.stringContaining('larger than 2000 bytes') as string,
 			expect.stringContaining('dangling.yaml: it does not exist') as string,
 		]));
@@ -170,6 +175,7 @@ describe('a folder', () => {
 
 	it('names a few of very many broken files, and counts the others', async () => {
 		await Promise.all(Array.from({length: 50}, async (_, index) => put(`template-${index}.yaml`, 'kind: {{ .Values.kind }}{\n')));
+		await put('api.json', json(secret('api', 1)));
 		const {unread} = await listAll();
 		expect(unread).toHaveLength(21);
 		expect(unread.at(-1)!.message).toContain('30 more');
@@ -179,6 +185,7 @@ describe('a folder', () => {
 	it.skipIf(process.getuid?.() === 0)('names a file and a folder that may not be read', async () => {
 		await chmod(await put('closed.yaml', ''), 0);
 		await mkdir(path.join(folder, 'shut'), {mode: 0});
+		await put('api.json', json(secret('api', 1)));
 		const {unread} = await listAll();
 		expect(unread.map(({message}) => message)).toEqual([expect.stringContaining('closed.yaml') as string, expect.stringContaining('shut') as string]);
 		await chmod(path.join(folder, 'shut'), 0o700);
@@ -203,12 +210,12 @@ describe('a folder', () => {
 		expect(namesOf(all)).toEqual(['sh.helm.release.v1.api.v1 monday.yaml#1', 'sh.helm.release.v1.api.v1 tuesday.yaml#1']);
 	});
 
-	it('names a compressed dump, and no other compressed file', async () => {
+	it('reads a compressed dump and skips other compressed files', async () => {
 		await put('records.yaml.gz', gzipSync(json(secret('api', 1))));
 		await put('chart.tgz', gzipSync('a chart'));
 		const {objects, unread} = await listAll();
-		expect(objects).toEqual([]);
-		expect(unread.map(({message}) => message)).toEqual(['records.yaml.gz is compressed and holds no records as it stands.']);
+		expect(objects).toMatchObject([{origin: 'records.yaml.gz#1'}]);
+		expect(unread).toEqual([]);
 	});
 
 	it('skips the second copy that Velero writes of each object', async () => {
@@ -307,18 +314,18 @@ describe('a single file', () => {
 		expect(unread).toEqual([]);
 	});
 
-	it('that is an archive is named for what it is', async () => {
+	it('fails if it decompresses to unknown binary data', async () => {
 		const archive = await put('dump.tar.gz', gzipSync(Buffer.alloc(2048, 'dump/secrets.yaml\0')));
-		expect(await listAll(archive)).toMatchObject({objects: [], unread: [{message: expect.stringContaining('dump.tar.gz is compressed') as string, hint: expect.stringContaining('tar -xzf') as string}]});
+		await expect(listAll(archive)).rejects.toThrow('dump.tar.gz is binary');
 	});
 
-	it('without any record is no problem: it holds none', async () => {
+	it('may have no records, but must be readable', async () => {
 		const empty = await put('empty.yaml', '');
 		expect(await listAll(empty)).toMatchObject({objects: [], others: 0, unread: []});
 		const other = await put('other.yaml', json(configMap));
 		expect(await listAll(other)).toMatchObject({objects: [], others: 1});
 		const binary = await put('binary.yaml', Buffer.alloc(100_000, 'a9f3\0\u{FF}', 'latin1'));
-		expect(await listAll(binary)).toMatchObject({objects: [], unread: [{code: 'input-unreadable', message: expect.stringContaining('no text') as string}]});
+		await expect(listAll(binary)).rejects.toThrow('binary.yaml is binary');
 	});
 });
 

@@ -118,7 +118,7 @@ describe('readObjects goes on after what is broken', () => {
 	it('by its line in the whole text', () => {
 		const {records, others, faults} = read(`${stringify(service)}---\nkind: a\n  b: c\n---\n${stringify(secret)}---\nkind:\n\tmetadata: x\n`);
 		expect({records: records.length, others: others.length}).toEqual({records: 1, others: 1});
-		expect(faults.map(({line}) => line)).toEqual([7, 7 + stringify(secret).split('\n').length + 4]);
+		expect(faults.map(({line}) => line)).toEqual([8, 7 + stringify(secret).split('\n').length + 4]);
 		expect(faults[0]!.message).toMatch(/^this is not YAML: /v);
 	});
 

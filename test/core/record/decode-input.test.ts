@@ -44,7 +44,7 @@ describe('a bare payload', () => {
 		for (const input of [outer, payload, gzipped, releaseJson]) {
 			const {stored} = decode(input);
 			expect(stored).toHaveLength(1);
-			expect(stored[0]!.object).toMatchObject({kind: 'Secret', namespace: 'shop', name: 'sh.helm.release.v1.web.v3', labels: {}});
+			expect(stored[0]!.object).toMatchObject({kind: 'Secret', namespace: 'shop', name: 'sh.helm.release.v1.web.v3', labels: {owner: 'helm', name: 'web'}, hasInferredLabels: true});
 			expect(decodeRecord(stored[0]!, limits)).toMatchObject({ok: true, fault: null, release: {json: releaseJson}});
 		}
 	});

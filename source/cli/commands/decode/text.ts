@@ -1,8 +1,12 @@
-import type {DecodedRecord, LayerReport, Mismatch} from '../../../core/record/types.ts';
+import {splitManifest} from '../../../core/manifest/split.ts';
+import {printYaml} from '../../../core/print/yaml.ts';
+import type {DecodedRecord, LayerReport, Mismatch, Release} from '../../../core/record/types.ts';
+import type {Redactor} from '../../../core/redact/redactor.ts';
 import {bytes} from '../../../core/text/numbers.ts';
 import {joinShown, shown, words, type Shown} from '../../../core/text/shown.ts';
 import {faultCell, reactionWords} from '../../output/fault.ts';
 import type {Output} from '../../output/output.ts';
+import {shownJson} from '../../output/shown-json.ts';
 import {statusTone, statusWord} from '../../output/status.ts';
 import {cell, table, type Cell} from '../../output/table.ts';
 
@@ -19,13 +23,29 @@ const head = [
 	{title: words('RESULT'), align: 'left', least: 12},
 ] as const;
 
-/** A table of the records, then a paragraph for each that has something to say: a fault, a disagreement, or, where it is the only one, its layers. */
-export const decodeText = async (records: readonly DecodedRecord[], output: Output): Promise<Shown> => {
+/** A table of the records, then a paragraph for each that has something to say: a fault, a disagreement, or, where it is the only one, its content and layers. */
+export const decodeText = async (records: readonly DecodedRecord[], output: Output, redactor: Redactor): Promise<Shown> => {
 	const rows = records.map(record => rowOf(record, output));
 	const details = records
 		.filter(({fault, mismatches}) => records.length === 1 || fault !== null || mismatches.length > 0)
 		.map(record => detailOf(record, output));
-	return joinShown([await table(head, rows, output), ...details], words('\n\n'));
+	const release = records.length === 1 ? records[0]!.release : null;
+	return joinShown([await table(head, rows, output), ...release === null ? [] : formatContent(release, output, redactor), ...details], words('\n\n'));
+};
+
+const formatSection = (title: Shown, lines: readonly Shown[]): Shown => joinShown([title, ...lines.length === 0 ? [words('(none)')] : lines], words('\n  '));
+
+const formatContent = ({description, config, manifest, hooks}: Release, output: Output, redactor: Redactor): readonly Shown[] => {
+	// Every key and value is redacted before printing, so the YAML is safe text.
+	const values = printYaml(shownJson(redactor.json(config, ['config']), output.text)).trimEnd().split('\n') as Shown[];
+	const resources = splitManifest(manifest)
+		.filter(({content}) => content !== 'empty')
+		.map(({kind, name, line}) => kind === null || name === null ? shown`(invalid document at line ${line})` : shown`${output.line(kind)}/${output.name(name)}`);
+	return [
+		shown`Description: ${output.line(description ?? '(none)')}`,
+		formatSection(words('User-supplied values:'), Object.keys(config).length === 0 ? [] : values),
+		formatSection(words('Resources:'), [...resources, ...hooks.map(({kind, name, events}) => shown`${output.line(kind)}/${output.name(name)} (hook: ${output.line(events.join(', '))})`)]),
+	];
 };
 
 const objectName = ({object}: DecodedRecord, {name}: Output): Shown => object.kind === null

@@ -8,6 +8,7 @@ import {notHere, ranElsewhere} from '../not-here.ts';
 import {rollbackOption, upgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
 import type {Facts, Finding, OptionId, Row} from '../types.ts';
+import {isPartialHistory} from '../unknown.ts';
 
 /** Whether Helm takes the last record for the base of an upgrade although none is deployed (`pkg/action/upgrade.go` of both majors). */
 const canBeBase = (status: string | null): boolean => status === 'failed' || status === 'superseded';
@@ -23,6 +24,20 @@ const judge = (facts: Facts): Finding | null => {
 		return ranElsewhere(facts);
 	}
 
+	if (isPartialHistory(facts)) {
+		return {
+			row: 'no-deployed-release',
+			severity: 'warning',
+			confidence: 'cannot-tell',
+			title: `Revision ${last.revision} is ${last.status ?? 'without a status'}; whether another revision is deployed is unknown.`,
+			meaning: 'The input has only part of the history. Save all records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.',
+			evidence: [inRecord(last, `${last.status ?? 'no status'}: ${described(last)}`), notSeen('other revisions', 'not in the input')],
+			options: [],
+			recommended: null,
+			avoid: ['Do not uninstall or reinstall based on a partial history: another revision may be serving.'],
+		};
+	}
+
 	const {revision: to, why} = recommendRevision(history, facts.apis);
 	const base = canBeBase(last.status);
 	const rollback = to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `${capital(why)}.`})];
@@ -35,7 +50,7 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'critical',
 		confidence: 'certain',
 		title: readByHelm(history).length === 1
-			? `The only revision, ${last.revision}, ${last.status === 'failed' ? 'failed: nothing was ever deployed' : `is ${last.status}`}.`
+			? `The only revision, ${last.revision}, ${last.status === 'failed' && last.revision === 1 ? 'failed: nothing was ever deployed' : `is ${last.status}`}.`
 			: `No revision is deployed; the newest, ${last.revision}, is ${last.status ?? 'without a status'}.`,
 		meaning: base ? `An upgrade still works: Helm takes ${last.revision} as its base.` : 'Helm refuses an upgrade with "has no deployed releases".',
 		evidence: [

@@ -1,0 +1,33 @@
+import {fail, ok, type Result} from '../../../core/problem/problem.ts';
+import {suggest} from '../../../core/text/suggest.ts';
+import {parts, type Part} from '../../../use-cases/show-part.ts';
+import type {Context} from '../../command.ts';
+
+/** The parts that a user may pass on to Helm or kubectl. */
+const appliable: ReadonlySet<Part> = new Set(['values', 'manifest', 'hooks', 'record']);
+
+/** Validates the PART argument of `show` and `decode` together with `--all`, `--reveal` and `--redacted`. */
+export const parsePart = (argument: string, {flags, output, format}: Pick<Context, 'flags' | 'output' | 'format'>, isPrinted = true): Result<Part> => {
+	const part = parts.find(candidate => candidate === argument);
+	if (part === undefined) {
+		const suggestion = suggest(argument, parts);
+		return fail('usage', `A record has no part "${argument}".`, suggestion === null ? `Its parts are ${parts.join(', ')}.` : `Did you mean ${suggestion}?`);
+	}
+
+	if (flags.yes('all') && part !== 'values') {
+		return fail('usage', `--all belongs to values, not to ${part}.`);
+	}
+
+	if (flags.yes('reveal') && flags.yes('redacted')) {
+		return fail('usage', '--reveal and --redacted contradict each other.', 'Give one of them.');
+	}
+
+	const isExplicit = flags.yes('reveal') || flags.yes('redacted') || format === 'json';
+	return isPrinted && !output.isTerminal && appliable.has(part) && !isExplicit
+		? fail(
+			'usage',
+			`The ${part} would go into a file or a pipe with fingerprints in place of secrets, and could be applied by mistake.`,
+			'Give --reveal for the stored text with its secrets, or --redacted for fingerprints.',
+		)
+		: ok(part);
+};

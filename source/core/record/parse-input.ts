@@ -1,0 +1,208 @@
+/** The one reader behind `decode` and `--from`: finds the release records and other objects in the bytes of a file. */
+import {countLines} from '../object/split-documents.ts';
+import {readSections, type ObjectsFault, type OtherObject} from '../object/read-objects.ts';
+import type {StoredRecord} from '../object/stored-object.ts';
+import {fail, type Problem} from '../problem/problem.ts';
+import {bytes as formatBytes} from '../text/numbers.ts';
+import {readArchive, type Archive} from './archive.ts';
+import {isReleaseJson} from './bare-payload.ts';
+import {decodeBare, readBareRecords, type BareRecord} from './bare-record.ts';
+import type {DecodeLimits} from './decode-payload.ts';
+import {gunzip} from './gunzip.ts';
+import {hasGzipMagic} from './gzip-header.ts';
+import {textOfInput} from './input-text.ts';
+import {lookAlikeOfJson} from './look-alike.ts';
+import {findSections, type Section} from './pasted-text.ts';
+
+/** Half of the longest string that Node can hold. */
+export const maxInputBytes = 256 * 1024 * 1024;
+const maxLines = 8_000_000;
+const maxArchiveDepth = 4;
+const maxListedFiles = 20;
+
+/** `maxBytes` bounds one record. `maxInputBytes` bounds everything that is decompressed from one file. */
+export type InputLimits = DecodeLimits & {readonly maxInputBytes?: number};
+
+/** `text` and `binary` contain neither objects nor payloads. */
+export type InputKind = 'empty' | 'objects' | 'payload' | 'text' | 'binary';
+
+export type ParsedInput = {
+	readonly kind: InputKind;
+	/** Secrets and ConfigMaps, not yet decoded. */
+	readonly records: readonly StoredRecord[];
+	/** Payloads without their Secret. They are decoded at once, because only the body names the release. */
+	readonly bare: readonly BareRecord[];
+	readonly others: readonly OtherObject[];
+	/** Documents with syntax errors. */
+	readonly faults: ReadonlyArray<ObjectsFault & {readonly file: string}>;
+	/** Exceeded limits, damaged archives, and command output that is known to contain no payload. */
+	readonly problems: readonly Problem[];
+	/** What was stripped or skipped. */
+	readonly notes: readonly string[];
+};
+
+/** `budget` is shared by all levels of an archive, so that nesting cannot multiply the limit. */
+type Reading = {readonly name: string; readonly limits: InputLimits; readonly depth: number; readonly budget: {bytes: number}};
+
+export const saveRecordsHint = 'Save the records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.';
+
+export const describeSkippedFiles = (names: readonly string[]): readonly string[] => {
+	const more = names.length > maxListedFiles ? ` and ${names.length - maxListedFiles} more` : '';
+	return names.length === 0 ? [] : [`Skipped (no Helm records or Kubernetes objects): ${names.slice(0, maxListedFiles).join(', ')}${more}.`];
+};
+
+export const hasContent = ({kind}: ParsedInput): boolean => kind === 'objects' || kind === 'payload';
+
+const nothing = (kind: InputKind): ParsedInput => ({kind, records: [], bare: [], others: [], faults: [], problems: [], notes: []});
+
+const reject = (message: string, hint = saveRecordsHint): ParsedInput => ({...nothing('binary'), problems: [fail('input-unreadable', message, hint).problem]});
+
+const rejectTooBig = ({name, limits}: Reading): ParsedInput => reject(
+	`${name} decompresses to more than ${formatBytes(limits.maxInputBytes ?? maxInputBytes)}, the limit for one input.`,
+	'Unpack it and open the folder with --from, or save one namespace at a time.',
+);
+
+const outputsWithoutPayload: ReadonlyArray<readonly [command: string, pattern: RegExp]> = [
+	['kubectl describe', /^[\t ]*Name: +\S+\s+Namespace: /mv],
+	['kubectl get', /\bNAME +(?:TYPE +)?DATA +AGE|^secret\/sh\.helm\./mv],
+	['helm history', /\bREVISION\s+UPDATED\s+STATUS\s+CHART\s+APP VERSION\s+DESCRIPTION|\[\s*\{\s*"revision":|^- app_version:.*\n.*\n {2}description:/mv],
+	['helm list', /\bNAME\s+NAMESPACE\s+REVISION|"app_version":|^- app_version:/mv],
+	['helm status', /^[\t ]*LAST DEPLOYED: /mv],
+	['helm get values', /^(?:USER-SUPPLIED|COMPUTED) VALUES:/mv],
+	['helm get metadata', /^DEPLOYED_AT: |"deployedAt":/mv],
+];
+
+const parseText = (text: string, {name, limits}: Reading): ParsedInput => {
+	if (text.trim() === '') {
+		return nothing('empty');
+	}
+
+	if (countLines(text) > maxLines) {
+		return reject(`${name} has more than ${maxLines} lines, the limit for one input.`);
+	}
+
+	const {sections, stripped} = findSections(text);
+	const documents: Section[] = [];
+	const bare: BareRecord[] = [];
+	for (const section of sections) {
+		const found = readBareRecords(section.text, `${name}:${section.line}`, limits);
+		bare.push(...found);
+		if (found.length === 0) {
+			documents.push(section);
+		}
+	}
+
+	// A payload that is not gzip has no recognisable start, so it is accepted only as the whole input.
+	const whole = sections.length === 0 ? readBareRecords(text, name, limits) : [];
+	if (whole.length > 0) {
+		return {...nothing('payload'), bare: whole};
+	}
+
+	const {records, others, faults} = readSections(documents, name);
+	const start = text.slice(0, 4096);
+	const command = records.length + bare.length + others.length > 0 ? undefined : outputsWithoutPayload.find(([, pattern]) => pattern.test(start))?.[0];
+	if (command !== undefined) {
+		const message = `${name} is the output of \`${command}\`, which does not contain the release payload.`;
+		return {...nothing('text'), problems: [fail('no-records', message, saveRecordsHint).problem]};
+	}
+
+	const isEmptyList = /\bitems"?: ?\[\]/v.test(start);
+	const hasObjects = records.length + others.length > 0 || faults.some(({record}) => record !== null) || isEmptyList;
+	const kind = hasObjects ? 'objects' : (bare.length > 0 ? 'payload' : 'text');
+	const removed = [...new Set([...stripped, ...bare.flatMap(record => record.stripped ?? [])])];
+	return {
+		kind,
+		records,
+		bare,
+		others,
+		faults: faults.map(fault => ({...fault, file: name})),
+		problems: [],
+		notes: kind === 'text' || removed.length === 0 ? [] : [`${name}: ignored ${removed.join(', ')}.`],
+	};
+};
+
+const parseArchive = ({entries, error}: Archive, reading: Reading): ParsedInput => {
+	if (error === 'too-big') {
+		return rejectTooBig(reading);
+	}
+
+	const files: ParsedInput[] = [];
+	const skipped: string[] = [];
+	for (const entry of entries) {
+		const name = `${reading.name}/${entry.name}`;
+		const file = parseBytes(entry.bytes, {...reading, name, depth: reading.depth + 1});
+		if (hasContent(file) || file.faults.length > 0 || file.problems.some(({code}) => code !== 'no-records')) {
+			files.push(file);
+		} else {
+			skipped.push(name);
+		}
+	}
+
+	if (error === 'damaged') {
+		files.push(reject(`${reading.name} is a damaged, truncated or encrypted archive.`, 'Copy it again, or unpack it and open the folder with --from.'));
+	}
+
+	return {
+		kind: files.some(file => hasContent(file)) ? 'objects' : 'binary',
+		records: files.flatMap(file => file.records),
+		bare: files.flatMap(file => file.bare),
+		others: files.flatMap(file => file.others),
+		faults: files.flatMap(file => file.faults),
+		problems: files.flatMap(file => file.problems),
+		notes: [...files.flatMap(file => file.notes), ...describeSkippedFiles(skipped)],
+	};
+};
+
+/** Gzip is either a compressed file or the innermost layer of a payload. */
+const parseGzip = (bytes: Uint8Array, reading: Reading): ParsedInput => {
+	const {name, limits, budget, depth} = reading;
+	const asPayload = (): ParsedInput => ({...nothing('payload'), bare: [decodeBare({entry: 'gzip', bytes}, `${name}#1`, limits)]});
+	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iv.test(name);
+	let unpacked = gunzip(bytes, budget.bytes);
+	// BSD tar pads its compressed output with zeros.
+	if (!unpacked.ok && unpacked.fault.code === 'trailing-bytes' && isDump && bytes.subarray(unpacked.fault.offset!).every(byte => byte === 0)) {
+		unpacked = gunzip(bytes.subarray(0, unpacked.fault.offset!), budget.bytes);
+	}
+
+	if (!unpacked.ok) {
+		if (unpacked.fault.code === 'too-big') {
+			budget.bytes = 0;
+			return isDump || depth > 0 ? rejectTooBig(reading) : {...asPayload(), problems: rejectTooBig(reading).problems};
+		}
+
+		return isDump ? reject(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.') : asPayload();
+	}
+
+	budget.bytes -= unpacked.bytes.length;
+	const inner = parseBytes(unpacked.bytes, {...reading, depth: depth + 1});
+	if (inner.kind === 'payload') {
+		return inner.bare.length === 1 && inner.notes.length === 0 && isReleaseJson(unpacked.bytes) ? asPayload() : inner;
+	}
+
+	const isOtherBinary = inner.kind === 'binary' && lookAlikeOfJson(unpacked.bytes) === null;
+	return isDump || isOtherBinary || inner.kind === 'objects' || inner.problems.length > 0 ? inner : asPayload();
+};
+
+const parseBytes = (bytes: Uint8Array, reading: Reading): ParsedInput => {
+	if (reading.depth > maxArchiveDepth) {
+		return reject(`${reading.name} is nested in more than ${maxArchiveDepth} layers of archives and compression.`, 'Unpack it first.');
+	}
+
+	if (hasGzipMagic(bytes)) {
+		return parseGzip(bytes, reading);
+	}
+
+	const archive = readArchive(bytes, reading.budget.bytes);
+	if (archive !== null) {
+		const size = archive.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
+		reading.budget.bytes -= archive.error === 'too-big' ? reading.budget.bytes : Math.max(0, size - bytes.length);
+		return parseArchive(archive, reading);
+	}
+
+	const text = textOfInput(bytes);
+	return text === null ? nothing('binary') : parseText(text, reading);
+};
+
+/** Never throws. `name` appears in messages and in the origin of each record. */
+export const parseInput = (bytes: Uint8Array, name: string, limits: InputLimits): ParsedInput =>
+	parseBytes(bytes, {name, limits, depth: 0, budget: {bytes: limits.maxInputBytes ?? maxInputBytes}});
