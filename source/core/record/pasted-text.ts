@@ -68,9 +68,7 @@ const endsSection = (section: OpenSection, line: Line): boolean => {
 	}
 
 	if (line.indent > first.indent) {
-		// Nothing can be nested under a top-level key that already has a one-word value.
-		const isAfterScalar = format === 'yaml' && last.indent === first.indent && /^(?:kind|type): [\w.\/]+$/v.test(last.head);
-		return isAfterScalar && keys.size > 2 && !isBlankOrComment(line);
+		return false;
 	}
 
 	if (documentMarker.test(line.head) || fence.test(line.head) || prompt.test(line.head)) {
@@ -86,7 +84,8 @@ const endsSection = (section: OpenSection, line: Line): boolean => {
 	const key = keyOf(line);
 	const isRepeated = key !== undefined && keys.has(key) && (key === 'apiVersion' || key === [...keys][0]);
 	const isComplete = keys.has('metadata') || keys.has('items') || keys.has('manifest') || key === 'release';
-	return (next !== 'yaml' && !last.head.endsWith('release:')) || line.indent < first.indent || (isRepeated && isComplete);
+	const followsBulletList = key !== undefined && first.head.startsWith('- ');
+	return followsBulletList || (next !== 'yaml' && !last.head.endsWith('release:')) || line.indent < first.indent || (isRepeated && isComplete);
 };
 
 const isData = (section: OpenSection, line: Line): boolean => {

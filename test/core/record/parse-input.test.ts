@@ -88,7 +88,9 @@ describe('pasted input', () => {
 			const texts = outputs.map(({json, format, applied, width}) => wrappings
 				.filter(([note]) => applied.includes(note))
 				.reduce((text, [, wrap]) => wrap(text, width), formats[format](payloadOf(json))));
-			const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(texts.join('\n'))));
+			// Without a prompt before it, an indented output would be nested in the previous YAML.
+			const appended = texts.map((text, index) => outputs[index]!.applied.includes('indentation') ? `$ cat\n${text}` : text).join('\n');
+			const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(appended)));
 			expect(bodiesOf(decoded).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
 			expect(decoded).toMatchObject({faults: [], problems: [], others: 0});
 		}), {seed: 20_261_102, numRuns: 500});
