@@ -66,7 +66,7 @@ export async function * showPart(session: Session, input: ShowInput, signal: Abo
 }
 
 /** One part of a revision whose history was read already, by its own record: two records may claim one number. Problem `record-fault` where it does not decode, `forbidden` where its body may not be read, `interrupted`. */
-export const partOfRevision = async (session: Session, input: Pick<ShowInput, 'part' | 'all' | 'reveal'> & {readonly history: History; readonly revision: Revision}, signal: AbortSignal): Promise<Result<ShownPart>> => {
+export const partOfRevision = async (session: Pick<Session, 'redactor'>, input: Pick<ShowInput, 'part' | 'all' | 'reveal'> & {readonly history: History; readonly revision: Revision}, signal: AbortSignal): Promise<Result<ShownPart>> => {
 	const {history, revision} = input;
 	const release = revision.record.decoded?.release ?? null;
 	if (release === null) {
@@ -86,7 +86,7 @@ export const partOfRevision = async (session: Session, input: Pick<ShowInput, 'p
 };
 
 /** A part of a record, redacted by its structure unless `reveal` is asked for. */
-function partOf(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Session): {readonly value: JsonValue} {
+function partOf(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Pick<Session, 'redactor'>): {readonly value: JsonValue} {
 	function yaml(text: string): string {
 		return reveal ? text : redactor.yaml(text);
 	}

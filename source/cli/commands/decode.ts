@@ -25,6 +25,7 @@ export const decode: Command = {
 	name: 'decode',
 	summary: 'Decode a release Secret from a file, a pipe or the cluster',
 	usage: ['decode [SOURCE]', 'decode [SOURCE] PART', 'decode [SOURCE] --extract DIR'],
+	examples: ['decode sh.helm.release.v1.api.v3 -n payments', 'decode secret.yaml values --reveal'],
 	notes: [
 		'SOURCE is a file, piped input (with or without -), or a Secret name such as sh.helm.release.v1.api.v3, read from the cluster or from --from. A file may contain Secrets, ConfigMaps or bare payloads, and may be compressed or archived.',
 		'PART is values, manifest, hooks, notes, metadata or record. When output is redirected, values, manifest, hooks and record need --reveal or --redacted.',

@@ -1,3 +1,4 @@
+import type {RuleId} from './rule-id.ts';
 import {depths} from './fragments/fragment.ts';
 import {fixedFieldIn} from './fixed-fields.ts';
 import {conflictsIn, labelledManager} from './names/managers.ts';
@@ -11,7 +12,7 @@ import {fragmentsOf, scan} from './vocabulary.ts';
 export type Fault = Names & {readonly fragment: Fragment; readonly from: number; readonly scope: number};
 
 /** Rows in whose texts a path is that of a field or of a value. */
-const withPath: ReadonlySet<string> = new Set(['immutable-field', 'object-invalid', 'apply-conflict', 'values-lost', 'record-too-large', 'cluster-blocks']);
+const withPath: ReadonlySet<RuleId> = new Set(['immutable-field', 'object-invalid', 'apply-conflict', 'values-lost', 'record-too-large', 'cluster-blocks']);
 
 /** Quotes of every kind as double ones, at the same places: names in them are read alike. An apostrophe in a word stays. */
 const withDoubleQuotes = (text: string): string => text
@@ -101,7 +102,7 @@ const faultsOf = (scope: Scope, {fragment, from}: Candidate, mention: Mention | 
 };
 
 /** Fragments whose row stays named beside a deeper one: the stage in which the cause struck. */
-const stages: ReadonlySet<string> = new Set(['hook-failed', 'uninstall-stuck', 'immutable-field']);
+const stages: ReadonlySet<RuleId> = new Set(['hook-failed', 'uninstall-stuck', 'immutable-field']);
 
 const withStage = (fault: Fault, others: readonly Candidate[]): Fault => {
 	const rows = others.map(({fragment}) => fragment.row).filter(row => stages.has(row) && row !== fault.fragment.row && !fault.fragment.alternatives.includes(row));
