@@ -7,11 +7,10 @@ import type {Message} from './root/message.ts';
 import {initialRoot, type RootState} from './root/state.ts';
 import {update} from './root/update.ts';
 import {createPerform} from './runtime/perform.ts';
-import {createRunner} from './runtime/runner.ts';
+import {createRunner, type UseTable} from './runtime/runner.ts';
 import {createStore, type Store} from './runtime/store.ts';
 import {clipboardSequence, type TerminalPort} from './runtime/terminal.ts';
 import {tick} from './runtime/ticker.ts';
-import {usesOf} from './runtime/uses.ts';
 import {createShow} from './show.ts';
 import type {Size} from './state/size.ts';
 import {drawsUnicode, glyphsFor} from './theme/glyphs.ts';
@@ -32,7 +31,7 @@ Runs the terminal UI until the person leaves it.
 
 An error of ours leaves the alternate screen first and is thrown then, so that whoever started this can print it where it stays visible.
 */
-export const run = async (session: Session, terminal: Terminal): Promise<ExitCode> => {
+export const run = async (session: Session, terminal: Terminal, useCases: UseTable): Promise<ExitCode> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
 	const ending = new AbortController();
@@ -75,7 +74,7 @@ export const run = async (session: Session, terminal: Terminal): Promise<ExitCod
 		},
 	};
 
-	const runner = createRunner(usesOf(session), (owner, event) => {
+	const runner = createRunner(useCases, (owner, event) => {
 		// What a use case has just learned may stand in texts that were shown before.
 		show.forget();
 		lastNews = clock.now();

@@ -1,8 +1,19 @@
 import process from 'node:process';
 import type {ExitCode} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
+import type {UseTable} from './runtime/runner.ts';
+import {startWorker} from './runtime/worker-thread.ts';
 import {refusesColour} from './theme/glyphs.ts';
 import type {Terminal} from './terminal.ts';
+
+/** One folder up from this module, both in the source tree and in the bundle. */
+const workerEntry = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);
+
+/** Tests that supply a terminal also control the clock, which a worker thread could not follow. */
+const inProcess = async (session: Session): Promise<UseTable> => {
+	const {usesOf} = await import('./runtime/uses.ts');
+	return usesOf(session);
+};
 
 /**
 Opens the terminal UI on a session and gives the exit code when the person leaves it.
@@ -14,8 +25,10 @@ export const start = async (session: Session, {environment}: {readonly environme
 		process.env['FORCE_COLOR'] = '0';
 	}
 
+	// Started first, so that the worker loads while Ink does.
+	const useCases = terminal === undefined ? startWorker(session, workerEntry) : await inProcess(session);
 	const {run} = await import('./run.tsx');
 	return run(session, terminal ?? {
 		stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120,
-	});
+	}, useCases);
 };

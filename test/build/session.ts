@@ -75,6 +75,7 @@ const redactorOf = (seen: Seen): Redactor => ({
 	yaml: text => text,
 	json: value => value,
 	fingerprint: () => '⟨#0000⟩',
+	sync: {key: () => new Uint8Array(16), take: () => [], apply: () => undefined},
 });
 
 const noFiles: Session['files'] = {

@@ -17,6 +17,7 @@ const hiding = (secret: () => string): Redactor => ({
 	yaml: text => text,
 	json: value => value,
 	fingerprint: () => '⟨#3fa9⟩',
+	sync: {key: () => new Uint8Array(16), take: () => [], apply: () => undefined},
 });
 
 describe('the way from a model to a view', () => {

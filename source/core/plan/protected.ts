@@ -1,4 +1,4 @@
-import type {Glob} from '../text/glob.ts';
+import {matchesGlob, type Glob} from '../text/glob.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 
 const marks = ['prod', 'prd', 'live'];
@@ -23,7 +23,7 @@ export type Protection = {readonly also: NamePatterns; readonly except: NamePatt
 /** Nobody says anything: what looks like production is protected. */
 export const builtInProtection: Protection = {also: {contexts: [], namespaces: []}, except: {contexts: [], namespaces: []}};
 
-const isAmong = (name: string, patterns: readonly Glob[]): boolean => patterns.some(({matches}) => matches(name));
+const isAmong = (name: string, patterns: readonly Glob[]): boolean => patterns.some(pattern => matchesGlob(pattern, name));
 
 /** Whether the context's name is to be typed before anything is done at a place: its context or its namespace is protected. An exception is about the one name, so that a namespace stays protected in a context that is not. */
 export const isProtectedPlace = ({also, except}: Protection, {context, namespace}: Pick<ClusterIdentity, 'context' | 'namespace'>): boolean => {

@@ -1,3 +1,4 @@
+import {matchesGlob} from '../text/glob.ts';
 import {
 	builtInOf,
 	flagNames,
@@ -25,9 +26,9 @@ export type PolicyRelease = {
 };
 
 /** The entry for a release: the first of the file that fits it; null where none does. */
-export const entryFor = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && match.context.matches(context)))
-	&& (match.namespace?.matches(namespace) ?? true)
-	&& (match.name?.matches(name) ?? true)) ?? null;
+export const entryFor = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && matchesGlob(match.context, context)))
+	&& matchesGlob(match.namespace, namespace)
+	&& matchesGlob(match.name, name)) ?? null;
 
 /** A part of the file that counts for a release, and what it is called. */
 export type Layer = {readonly kind: 'config' | 'policy' | 'entry'; readonly name: string | null; readonly tree: PolicyTree};

@@ -12,7 +12,7 @@ import {treeOfJson} from './json-tree.ts';
 import {createKeptNames} from './kept-names.ts';
 import {createKnownValues} from './known-values.ts';
 import {fingerprintPattern} from './plain-values.ts';
-import type {Redactor} from './redactor.ts';
+import type {Redactor, RedactorUpdate} from './redactor.ts';
 import {readYaml} from './yaml-tree.ts';
 
 /** By what a text is known that was met before; revisions of a release are mostly alike. */
@@ -26,7 +26,17 @@ Makes the redactor of one session.
 export const createRedactor = (key: FingerprintKey): Redactor => {
 	const known = createKnownValues();
 	const kept = createKeptNames();
-	const fingerprints = createFingerprints(key);
+	let resolvedKey: Uint8Array | undefined;
+	const getKey = (): Uint8Array => {
+		resolvedKey ??= typeof key === 'function' ? key() : key;
+		return resolvedKey;
+	};
+
+	const unsynced: RedactorUpdate[] = [];
+	// Fingerprints are synced too, because their length depends on earlier collisions.
+	const fingerprints = createFingerprints(getKey, secret => {
+		unsynced.push(['fingerprint', secret]);
+	});
 	const fingerprint = (secret: string): string => fingerprints(known.canonical(secret));
 	const shown = createCache({count: 4000, longest: 4096});
 	const documents = createCache({count: 500, longest: 4_000_000});
@@ -37,11 +47,12 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 	const met = new WeakSet<object>();
 
 	/** What was shown before something was learned may look different now. */
-	const forget = (isNew: boolean): void => {
+	const recordUpdate = (update: RedactorUpdate, isNew: boolean): void => {
 		if (!isNew) {
 			return;
 		}
 
+		unsynced.push(update);
 		shown.clear();
 		documents.clear();
 		values = new WeakMap();
@@ -49,17 +60,17 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 
 	const vouched = new Set<string>();
 	const vouch = (text: string): void => {
-		forget(vouched.size !== vouched.add(text).size);
+		recordUpdate(['harmless', text], vouched.size !== vouched.add(text).size);
 	};
 
 	const inner = createInner({known, kept, isVouched: text => vouched.has(text), vouch}, fingerprint);
 
 	const keep = (name: string): void => {
-		forget(kept.add(name));
+		recordUpdate(['name', name], kept.add(name));
 	};
 
 	const remember = (secret: string): void => {
-		forget(!fingerprintPattern.test(secret) && known.add(secret));
+		recordUpdate(['secret', secret], !fingerprintPattern.test(secret) && known.add(secret));
 	};
 
 	const learn = (value: string): void => {
@@ -158,8 +169,21 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		learn,
 		keep,
 		text: text => shown.get(text, raw => inner.text(stripControl(raw))) as Shown,
-		yaml: text => yamlOf(text),
+		yaml: yamlOf,
 		json: (value, path = []) => jsonOf(value, path),
 		fingerprint,
+		sync: {
+			key: getKey,
+			take: () => unsynced.splice(0),
+			apply(updates) {
+				const handlers = {secret: remember, name: keep, harmless: vouch, fingerprint: fingerprints};
+				const {length} = unsynced;
+				for (const [kind, value] of updates) {
+					handlers[kind](value);
+				}
+
+				unsynced.length = length;
+			},
+		},
 	};
 };

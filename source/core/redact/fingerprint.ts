@@ -9,12 +9,9 @@ export type FingerprintKey = Uint8Array | (() => Uint8Array);
 /**
 Makes the fingerprints of one session: HMAC-SHA256 under the session's key, cut to four hex digits.
 
-The key may be a function that is called for the first fingerprint: many answers need none, and a random key costs a start some milliseconds.
-
 Without the key nobody can try values against it, and it does not tell the length. Two values whose first digits agree get more of them, so that equal means equal.
 */
-export const createFingerprints = (key: FingerprintKey): ((secret: string) => string) => {
-	let made: Uint8Array | null = null;
+export const createFingerprints = (key: FingerprintKey, onNew?: (secret: string) => void): ((secret: string) => string) => {
 	const known = new Map<string, string>();
 	const owners = new Map<string, string>();
 	return secret => {
@@ -23,8 +20,7 @@ export const createFingerprints = (key: FingerprintKey): ((secret: string) => st
 			return before;
 		}
 
-		made ??= typeof key === 'function' ? key() : key;
-		const digest = createHmac('sha256', made).update(secret, 'utf8').digest('hex');
+		const digest = createHmac('sha256', typeof key === 'function' ? key() : key).update(secret, 'utf8').digest('hex');
 		const length = lengths.find(count => (owners.get(digest.slice(0, count)) ?? digest) === digest) ?? digest.length;
 		const digits = digest.slice(0, length);
 		owners.set(digits, digest);
@@ -34,6 +30,7 @@ export const createFingerprints = (key: FingerprintKey): ((secret: string) => st
 
 		const fingerprint = `⟨#${digits}⟩`;
 		known.set(secret, fingerprint);
+		onNew?.(secret);
 		return fingerprint;
 	};
 };

@@ -1,6 +1,17 @@
 import type {JsonValue, Release} from '../record/types.ts';
 import type {Shown} from '../text/shown.ts';
 
+/** One addition to a redactor's state. Applying the same updates under the same key gives an equivalent redactor. */
+export type RedactorUpdate = readonly [kind: 'secret' | 'name' | 'harmless' | 'fingerprint', value: string];
+
+/** Keeps the redactors of two threads in sync. */
+export type RedactorSync = {
+	readonly key: () => Uint8Array;
+	/** Returns what was learned since the last call, excluding updates received through `apply`. */
+	readonly take: () => readonly RedactorUpdate[];
+	readonly apply: (updates: readonly RedactorUpdate[]) => void;
+};
+
 /**
 Keeps secrets off screens, logs and reports.
 
@@ -23,4 +34,5 @@ export type Redactor = {
 	readonly json: (value: JsonValue, path?: readonly string[]) => JsonValue;
 	/** The fingerprint of a value, as `⟨#3fa9⟩`. */
 	readonly fingerprint: (value: string) => string;
+	readonly sync: RedactorSync;
 };

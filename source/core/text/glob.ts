@@ -1,5 +1,5 @@
 /** A name pattern: `*` stands for any run of characters, `?` for one; everything else for itself. */
-export type Glob = {readonly text: string; readonly matches: (name: string) => boolean};
+export type Glob = {readonly text: string};
 
 /** Matches by remembering the last `*` alone, so that no pattern takes longer than the product of both lengths. */
 const fits = (pattern: string, name: string): boolean => {
@@ -24,5 +24,7 @@ const fits = (pattern: string, name: string): boolean => {
 	return [...pattern.slice(at)].every(character => character === '*');
 };
 
-/** Makes a matcher of a pattern, which has to fit the whole name, in its case. An empty pattern fits an empty name alone. */
-export const glob = (text: string): Glob => ({text, matches: name => fits(text, name)});
+export const glob = (text: string): Glob => ({text});
+
+/** Matches the whole name, case-sensitively. An absent pattern matches any name. */
+export const matchesGlob = (pattern: Glob | null, name: string): boolean => pattern === null || fits(pattern.text, name);

@@ -13,4 +13,5 @@ export const plainRedactor = (secret: string): Redactor => ({
 	yaml: text => text.replaceAll(secret, '⟨#0001⟩'),
 	json: value => value,
 	fingerprint: () => '⟨#0001⟩',
+	sync: {key: () => new Uint8Array(16), take: () => [], apply: () => undefined},
 });

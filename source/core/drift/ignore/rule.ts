@@ -1,4 +1,4 @@
-import type {Glob} from '../../text/glob.ts';
+import {matchesGlob, type Glob} from '../../text/glob.ts';
 import {sameValue} from '../../record/same-value.ts';
 import {stepInto} from '../fields/steps.ts';
 import type {RawChange} from '../types.ts';
@@ -23,10 +23,10 @@ export type IgnoreRule = {
 export type RuleObject = {readonly group: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
 
 /** Whether a rule is for an object. */
-export const isFor = ({target}: IgnoreRule, {group, kind, namespace, name}: RuleObject): boolean => (target.group?.matches(group) ?? true)
-	&& (target.kind?.matches(kind) ?? true)
-	&& (target.namespace?.matches(namespace ?? '') ?? true)
-	&& (target.name?.matches(name) ?? true);
+export const isFor = ({target}: IgnoreRule, {group, kind, namespace, name}: RuleObject): boolean => matchesGlob(target.group, group)
+	&& matchesGlob(target.kind, kind)
+	&& matchesGlob(target.namespace, namespace ?? '')
+	&& matchesGlob(target.name, name);
 
 /** How a pattern lies to a difference: `around` it, so that all of it is meant; `inside`, with the steps that lead further in; null where they have nothing to do with each other. */
 type Lie = 'around' | {readonly inside: FieldPattern['steps']} | null;

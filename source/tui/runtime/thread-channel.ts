@@ -1,0 +1,213 @@
+/** Calls async functions and async generators on another thread, with cancellation, and syncs both redactors. */
+import {on, setMaxListeners} from 'node:events';
+import {setImmediate} from 'node:timers/promises';
+import type {MessagePort, Worker} from 'node:worker_threads';
+import type {RedactorSync, RedactorUpdate} from '../../core/redact/redactor.ts';
+import {createCodec} from './thread-codec.ts';
+
+export type RemoteFunction = (...parameters: unknown[]) => unknown;
+type Stream = AsyncGenerator<unknown, unknown, void>;
+type Reply = IteratorResult<unknown, unknown>;
+
+// Payloads are serialized separately, so that one that cannot be read fails only its own call.
+type Request = {readonly id: number} & (
+	| {readonly kind: 'start'; readonly name: string; readonly payload: Uint8Array; readonly signalIndex: number; readonly isAborted: boolean}
+	| {readonly kind: 'next' | 'return'}
+);
+
+type Message =
+	| Request
+	| {readonly kind: 'abort'; readonly id: number}
+	| {readonly kind: 'reply'; readonly id: number; readonly payload: Uint8Array}
+	| {readonly kind: 'error'; readonly id: number; readonly error: unknown}
+	| {readonly kind: 'record'; readonly id: string; readonly payload: Uint8Array}
+	| {readonly kind: 'redactor'; readonly updates: readonly RedactorUpdate[]};
+
+export type Channel = {
+	readonly call: (name: string, parameters: readonly unknown[]) => Promise<unknown>;
+	readonly stream: (name: string, parameters: readonly unknown[]) => Stream;
+};
+
+type ChannelOptions = {
+	readonly redactor: RedactorSync;
+	/** Finds a function that the other thread calls. */
+	readonly resolve: (name: string) => RemoteFunction;
+	/** Reports whether this thread is waiting for the other one. */
+	readonly onBusy?: (isBusy: boolean) => void;
+};
+
+/** Applying a batch of this size takes a few milliseconds. */
+const updatesPerMessage = 100;
+
+const isStream = (value: unknown): value is Stream => typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
+
+/** Arguments and results must be plain data, apart from one `AbortSignal` argument. */
+export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBusy}: ChannelOptions): Channel => {
+	const outgoing = new Map<number, PromiseWithResolvers<Uint8Array>>();
+	const controllers = new Map<number, AbortController>();
+	const streams = new Map<number, Stream>();
+	let nextId = 0;
+	let failure: Error | undefined;
+
+	const send = (message: Message): void => {
+		// The other thread must know a secret before it receives any data that may contain it.
+		const updates = redactor.take();
+		for (let start = 0; start < updates.length; start += updatesPerMessage) {
+			port.postMessage({kind: 'redactor', updates: updates.slice(start, start + updatesPerMessage)} satisfies Message);
+		}
+
+		port.postMessage(message);
+	};
+
+	const codec = createCodec((id, payload) => {
+		send({kind: 'record', id, payload});
+	});
+
+	const execute = async (message: Request): Promise<Reply> => {
+		if (message.kind !== 'start') {
+			return streams.get(message.id)![message.kind](undefined);
+		}
+
+		const controller = new AbortController();
+		// Parallel requests share one signal, and Node's listener warning would be printed over the UI.
+		setMaxListeners(0, controller.signal);
+		controllers.set(message.id, controller);
+		if (message.isAborted) {
+			controller.abort();
+		}
+
+		const parameters = codec.decode(message.payload) as unknown[];
+		const result = resolve(message.name)(...parameters.map((value, index) => index === message.signalIndex ? controller.signal : value));
+		if (!isStream(result)) {
+			return {done: true, value: await result};
+		}
+
+		streams.set(message.id, result);
+		return result.next();
+	};
+
+	const serve = async (message: Request): Promise<void> => {
+		const {id} = message;
+		try {
+			const reply = await execute(message);
+			send({kind: 'reply', id, payload: codec.encode(reply)});
+			if (reply.done !== true) {
+				return;
+			}
+		} catch (error) {
+			send({kind: 'error', id, error});
+		}
+
+		controllers.delete(id);
+		streams.delete(id);
+	};
+
+	const receive = (message: Message): void => {
+		switch (message.kind) {
+			case 'redactor': {
+				redactor.apply(message.updates);
+				break;
+			}
+
+			case 'record': {
+				codec.receiveRecord(message.id, message.payload);
+				break;
+			}
+
+			case 'abort': {
+				controllers.get(message.id)?.abort();
+				break;
+			}
+
+			case 'reply': {
+				outgoing.get(message.id)?.resolve(message.payload);
+				break;
+			}
+
+			case 'error': {
+				outgoing.get(message.id)?.reject(message.error);
+				break;
+			}
+
+			case 'start':
+			case 'next':
+			case 'return': {
+				void serve(message);
+				break;
+			}
+		}
+	};
+
+	const listen = async (): Promise<void> => {
+		let reason = 'it exited';
+		try {
+			for await (const [message] of on(port as Worker, 'message', {close: ['exit', 'close']})) {
+				receive(message as Message);
+				// Node delivers queued messages in one burst, which would delay keyboard input.
+				await setImmediate();
+			}
+		} catch (error) {
+			reason = String(error);
+		}
+
+		failure = new Error(`The worker thread stopped (${reason}). Restart helm-triage.`);
+		for (const {reject} of outgoing.values()) {
+			reject(failure);
+		}
+	};
+
+	const request = async (message: Request): Promise<Reply> => {
+		if (failure !== undefined) {
+			throw failure;
+		}
+
+		const reply = Promise.withResolvers<Uint8Array>();
+		outgoing.set(message.id, reply);
+		onBusy?.(true);
+		try {
+			send(message);
+			return codec.decode(await reply.promise) as Reply;
+		} finally {
+			outgoing.delete(message.id);
+			onBusy?.(outgoing.size > 0);
+		}
+	};
+
+	async function * stream(name: string, parameters: readonly unknown[]): Stream {
+		const id = nextId++;
+		const signalIndex = parameters.findIndex(value => value instanceof AbortSignal);
+		const signal = parameters[signalIndex] as AbortSignal | undefined;
+		const payload = codec.encode(parameters.map((value, index) => index === signalIndex ? null : value));
+		const abort = (): void => {
+			send({kind: 'abort', id});
+		};
+
+		signal?.addEventListener('abort', abort);
+		let isSuspended = false;
+		try {
+			let reply = await request({kind: 'start', id, name, payload, signalIndex, isAborted: signal?.aborted ?? false});
+			while (reply.done !== true) {
+				isSuspended = true;
+				yield reply.value;
+				isSuspended = false;
+				reply = await request({kind: 'next', id});
+			}
+
+			return reply.value;
+		} finally {
+			signal?.removeEventListener('abort', abort);
+			if (isSuspended) {
+				await request({kind: 'return', id});
+			}
+		}
+	}
+
+	void listen();
+	return {
+		stream,
+		async call(name, parameters) {
+			const {value} = await stream(name, parameters).next();
+			return value;
+		},
+	};
+};

@@ -1,0 +1,69 @@
+/**
+Runs the UI's use cases on a worker thread, so that decoding, parsing, comparing and redacting do not delay key presses.
+
+All I/O stays on the main thread and is called from the worker, so there is still one cluster connection, one Helm
+runner and one journal. The CLI calls the same use cases directly.
+*/
+import {Worker, type MessagePort} from 'node:worker_threads';
+import {createRedactor} from '../../core/redact/create-redactor.ts';
+import type {Session} from '../../ports/session.ts';
+import type {Use} from '../state/effect.ts';
+import type {UseTable} from './runner.ts';
+import {openChannel, type RemoteFunction} from './thread-channel.ts';
+
+const serviceNames = ['store', 'writer', 'objects', 'cluster', 'helm', 'files', 'clock'] as const;
+type ServiceName = typeof serviceNames[number];
+
+type NonPromiseMethod<Service> = {
+	[Key in keyof Service]-?: NonNullable<Service[Key]> extends (...parameters: never[]) => Promise<unknown> ? never : Key;
+}[keyof Service] & string;
+
+/** Service methods that do not return a promise. The type makes it a compile error to leave one out. */
+const specialMethods: Readonly<Record<string, 'stream' | 'local'>> = {
+	'store.list': 'stream',
+	'helm.run': 'stream',
+	'clock.now': 'local',
+} satisfies Record<{[Name in ServiceName]: `${Name}.${NonPromiseMethod<NonNullable<Session[Name]>>}`}[ServiceName], 'stream' | 'local'>;
+
+export type WorkerData = {
+	/** The session, with each service replaced by the names of its methods. */
+	readonly session: Readonly<Record<ServiceName, readonly string[] | null>>;
+	readonly redactorKey: Uint8Array;
+	/** Not zero in the demo, whose clock starts at the time of the recording. */
+	readonly clockOffsetMs: number;
+};
+
+/** Starts the worker. It keeps the process alive only while a use case is running. */
+export const startWorker = (session: Session, entry: URL): UseTable => {
+	const {redactor, terminal: _terminal, ...settings} = session;
+	const methodNames = Object.fromEntries(serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]));
+	const methods = new Map(serviceNames.flatMap(name => Object.entries(session[name] ?? {}).map(([key, method]) => [`${name}.${key}`, method as RemoteFunction])));
+	const workerData: WorkerData = {
+		session: {...settings, ...methodNames as WorkerData['session']},
+		redactorKey: redactor.sync.key(),
+		clockOffsetMs: session.clock.now() - Date.now(),
+	};
+	const worker = new Worker(entry, {workerData});
+	const channel = openChannel(worker, {
+		redactor: redactor.sync,
+		resolve: name => methods.get(name as `${ServiceName}.${string}`)!,
+		onBusy(isBusy) {
+			worker[isBusy ? 'ref' : 'unref']();
+		},
+	});
+	worker.unref();
+	return new Proxy({}, {get: (_, name: Use) => (...parameters: unknown[]) => channel.stream(name, parameters)}) as UseTable;
+};
+
+/** Rebuilds the session inside the worker and serves its use cases. */
+export const serveUseCases = (port: MessagePort, data: WorkerData, createUseCases: (session: Session) => UseTable): void => {
+	const redactor = createRedactor(data.redactorKey);
+	const channel = openChannel(port, {redactor: redactor.sync, resolve: name => useCases[name as Use] as RemoteFunction});
+	const remoteMethod = (name: string): RemoteFunction => (...parameters) => channel[specialMethods[name] === 'stream' ? 'stream' : 'call'](name, parameters);
+	const services = Object.fromEntries(serviceNames.map(name => {
+		const keys = data.session[name];
+		return [name, keys === null ? null : Object.fromEntries(keys.map(key => [key, remoteMethod(`${name}.${key}`)]))];
+	}));
+	const session = {...data.session, ...services, redactor} as unknown as Session;
+	const useCases: UseTable = createUseCases({...session, clock: {...session.clock, now: () => Date.now() + data.clockOffsetMs}});
+};
