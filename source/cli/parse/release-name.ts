@@ -1,8 +1,6 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {parseRevision} from '../../core/command/flags.ts';
 
-export {parseRevision} from '../../core/command/flags.ts';
-
 /** A release as it was named on the command line; null where the words left it open. */
 export type NamedRelease = {
 	readonly namespace: string | null;

@@ -1,1 +1,0 @@
-export {choice, optionalChoice, valued, yes} from '../../core/command/flags.ts';
