@@ -1,3 +1,5 @@
+import {movedRecords} from '../core/plan/moved.ts';
+import {pinRecords} from '../core/plan/plan-frame.ts';
 import {standingReasons} from '../core/plan/reasons.ts';
 import type {Plan} from '../core/plan/types.ts';
 import {missingWrites, writesDone, writesStopped} from '../core/plan/writes/ending.ts';
@@ -15,8 +17,8 @@ import type {Step, Steps} from '../ports/step.ts';
 import {declare} from './acting/declare.ts';
 import {holdToPlan, type Confirmed} from './acting/hold-to-plan.ts';
 import {saveRecords} from './acting/save-records.ts';
-import {watch} from './acting/watch-records.ts';
-import {writeJournal} from './acting/write-journal.ts';
+import {lateWriteProblem, summarizeWatch, watch} from './acting/watch-records.ts';
+import {problemDetails, writeJournal} from './acting/write-journal.ts';
 import {loadHistoryOrNone} from './load-history.ts';
 import {seeBefore} from './report/see-before.ts';
 import {holdTargets, readTargets} from './writes/read-targets.ts';
@@ -66,6 +68,17 @@ const endedBadly = ({plan, ...outcome}: WriteOutcome, problem: Problem | null, m
 	? fail('action-failed', `The API server confirmed the writes, and what was written says otherwise: ${missing.join(', ')}. Somebody else has written since.`, `Look at \`helm-triage history ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`).problem
 	: stoppedBy(problem, {plan, ...outcome});
 
+/** The record of an upgrade that began right after the lock was released, if nothing else changed. Helm cannot start one earlier. */
+const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: Written['pinned']): string | null => {
+	const newest = after?.revisions[0];
+	if (after === null || plan.action !== 'unlock' || newest?.status !== 'pending-upgrade' || (newest.revision ?? 0) <= (plan.from ?? 0)) {
+		return null;
+	}
+
+	const {name} = newest.record.object;
+	return movedRecords(pinned, pinRecords(after).filter(record => record.name !== name)).length === 0 ? name : null;
+};
+
 /**
 Looks at what the writes came to, by the records and by what else moved meanwhile.
 
@@ -82,8 +95,10 @@ async function * settle(session: Session, {outcome: wrote, pinned, problem}: Wri
 	}
 
 	yield {kind: 'partial', value: {...checked, phase: 'done', facts: writesStopped(checked)}};
-	await writeJournal(session, plan, {step: null, result: 'failed', reason: problem?.code ?? `not as written: ${missing.join(', ')}`});
-	return {ok: false, problem: endedBadly(checked, problem, missing)};
+	const failure = endedBadly(checked, problem, missing);
+	const details = [...problemDetails(failure), ...checked.strangers.map(({what}) => what)];
+	await writeJournal(session, plan, {step: null, result: 'failed', reason: problem?.code ?? `not as written: ${missing.join(', ')}`, details});
+	return {ok: false, problem: failure};
 }
 
 /**
@@ -91,15 +106,23 @@ Watches the records for a late write of the old client, and ends the plan.
 
 @yields The outcome so far.
 */
-async function * watchAndEnd(session: Session, checked: WriteOutcome, signal: AbortSignal): AsyncGenerator<Step<WriteOutcome>, Result<WriteOutcome>, void> {
+async function * watchAndEnd(session: Session, checked: WriteOutcome, deploying: string | null, signal: AbortSignal): AsyncGenerator<Step<WriteOutcome>, Result<WriteOutcome>, void> {
 	const {plan} = checked;
-	const watched = yield * watch(session, checked, signal);
-	const late = watched.strangers;
-	const noted = await writeJournal(session, plan, {step: null, result: late.length === 0 ? 'succeeded' : 'late write', reason: late.length === 0 ? null : session.redactor.text(late.map(({what}) => what).join(' '))});
-	const outcome: WriteOutcome = {...watched, phase: 'done', facts: [...writesDone(watched), ...noted.ok ? [] : [`The journal does not say so: ${noted.problem.message}`]]};
-	if (late.length > 0) {
+	const concurrent = deploying === null ? checked.strangers : [];
+	const {outcome: watched, late} = yield * watch(session, {...checked, strangers: concurrent}, signal, deploying);
+	const facts = writesDone(watched);
+	const conflicts = [...concurrent, ...late];
+	const problem = conflicts.length === 0 ? null : lateWriteProblem(plan, 'The records were written', conflicts);
+	const noted = await writeJournal(session, plan, {
+		step: null,
+		result: problem === null ? 'succeeded' : 'late write',
+		reason: summarizeWatch(watched, session),
+		details: problem === null ? facts : [...problemDetails(problem), ...facts],
+	});
+	const outcome: WriteOutcome = {...watched, phase: 'done', facts: noted.ok ? facts : [...facts, `The journal does not say so: ${noted.problem.message}`]};
+	if (problem !== null) {
 		yield {kind: 'partial', value: outcome};
-		return fail('action-failed', `The records were written, but somebody else works on this release: ${late.map(({what}) => what).join(' ')} A client that was taken for dead is not.`, `Make sure that it has ended, then look at \`helm-triage triage ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`);
+		return {ok: false, problem};
 	}
 
 	return ok(outcome);
@@ -167,11 +190,12 @@ export async function * executeWrites(session: Session, input: WritesInput, sign
 	const saved = beside.ok ? yield * saveRecords(session, plan, {history: before.value, targets: targets.value, seen, beside: beside.value}, signal) : beside;
 	const backedUp = saved.ok ? await writeJournal(session, plan, {step: 'backup', result: 'done', reason: saved.value.folder}) : saved;
 	if (!saved.ok || !backedUp.ok || signal.aborted) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: signal.aborted ? 'interrupted' : 'the backup'});
-		return saved.ok ? (backedUp.ok ? fail('interrupted', 'Interrupted before the first write. Nothing was written.') : backedUp) : saved;
+		const failure = backedUp.ok ? fail('interrupted', 'Interrupted before the first write. Nothing was written.') : backedUp;
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: signal.aborted ? 'interrupted' : 'the backup', details: problemDetails(failure.problem)});
+		return failure;
 	}
 
 	const writing = yield * runWrites({session, writer: able.value, source: input.source}, {...begun, backup: saved.value.folder, backupId: saved.value.id});
 	const checked = yield * settle(session, writing);
-	return checked.ok ? yield * watchAndEnd(session, checked.value, signal) : checked;
+	return checked.ok ? yield * watchAndEnd(session, checked.value, findNewUpgrade(checked.value, writing.pinned), signal) : checked;
 }

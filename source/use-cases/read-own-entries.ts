@@ -1,18 +1,102 @@
-import {ok, type Result} from '../core/problem/problem.ts';
 import type {ReleaseReference} from '../core/ledger/types.ts';
+import {isStart} from '../core/lock/own-run.ts';
+import {stateNow} from '../core/plan/ending.ts';
+import {helmError} from '../core/plan/helm-error.ts';
+import {readSaved} from '../core/plan/undo/saved-records.ts';
+import {ok, type Result} from '../core/problem/problem.ts';
+import {actsOf, type Act} from '../core/report/acts.ts';
 import {entriesOf} from '../core/report/own-entries.ts';
-import type {JournalEntry} from '../ports/file-system.ts';
+import type {HelmLog, JournalEntry} from '../ports/file-system.ts';
 import type {Session} from '../ports/session.ts';
+import {decodeSaved} from './decode-saved.ts';
+import {loadHistoryOrNone} from './load-history.ts';
+import {drained} from './progress.ts';
 
-/** What this machine's journal holds of a release, oldest first: what was done by helm-triage from here. Problem `input-unreadable`: the journal. */
-export const readOwnEntries = async ({files, place}: Pick<Session, 'files' | 'place'>, {namespace, name}: Pick<ReleaseReference, 'namespace' | 'name'>): Promise<Result<readonly JournalEntry[]>> => {
+type ReleaseName = Pick<ReleaseReference, 'namespace' | 'name'>;
+
+/** The exit code was lost with Helm's parent, so the outcome comes from what Helm printed. */
+const outcomeOf = ({steps}: Act, {file, output}: HelmLog): {readonly result: string; readonly reason: string} => {
+	const success = /^(?:Rollback was a success.*|release ".+" uninstalled)$/mv.exec(output)?.[0];
+	if (success !== undefined) {
+		return steps.some(({step, result}) => step === 'check' && result === 'failed')
+			? {result: 'failed', reason: 'Helm reported success, but the check of the release afterwards failed.'}
+			: {result: 'succeeded', reason: `Helm reported: ${success}`};
+	}
+
+	if (/^(?:Error|panic): /mv.test(output)) {
+		return {result: 'failed', reason: `Helm failed: ${helmError(output) ?? 'no message'}`};
+	}
+
+	return {
+		result: 'interrupted',
+		reason: file === null ? 'No Helm log was found. Helm never started, or its log was deleted.' : 'Helm printed no result. It may have been killed.',
+	};
+};
+
+/** Builds the entries that close the last Helm run, if helm-triage died before it could write them. */
+const recoverLostRun = async (session: Session, release: ReleaseName, entries: readonly JournalEntry[]): Promise<Result<readonly JournalEntry[]>> => {
+	const {files, redactor, clock} = session;
+	const start = entries.findLast(entry => isStart(entry));
+	const act = actsOf(entries).findLast(({digest}) => digest === start?.digest);
+	if (start === undefined || act?.ended !== null || session.world !== 'cluster') {
+		return ok([]);
+	}
+
+	// After an uninstall, only the backup can teach the redactor this release's secrets.
+	if (act.backupId !== null) {
+		const backup = await files.readBackup(act.backupId);
+		const saved = backup.ok ? readSaved(act.backupId, backup.value) : backup;
+		if (saved.ok) {
+			decodeSaved(session, saved.value);
+		}
+	}
+
+	const log = await files.readHelmLog?.(start) ?? ok(null);
+	if (!log.ok || log.value === null) {
+		return log.ok ? ok([]) : log;
+	}
+
+	const output = redactor.text(log.value.output);
+	const replaced = log.value.file === null ? undefined : await files.replaceHelmLog?.(log.value.file, output);
+	const file = replaced?.ok ? replaced.value : log.value.file;
+	const outcome = outcomeOf(act, {file, output});
+	const history = await drained(loadHistoryOrNone(session, {...release, revision: null, driver: session.driver ?? 'secret'}, new AbortController().signal));
+	const details = [
+		`helm-triage exited during the ${act.action}. A later command recorded this outcome.`,
+		...outcome.reason.split('\n'),
+		...history.ok ? stateNow(history.value) : ['The release records could not be read.'],
+		...file === null ? [] : [`Helm's output is in ${file}.`],
+		...replaced?.ok === false ? [`That file could not be redacted: ${replaced.problem.message}`] : [],
+	];
+	const base = {...start, time: new Date(clock.now()).toISOString()};
+	return ok([{...base, step: 'run', result: 'recovered', reason: file}, {...base, step: null, ...outcome, details}]);
+};
+
+/**
+Reads this machine's journal entries for a release, oldest first, and settles a Helm run that outlived its helm-triage.
+
+The recovered entries are always returned, and are appended to the journal unless the session is read-only. Problem `input-unreadable`: the journal or Helm's log.
+*/
+export const readOwnEntries = async (session: Session, {namespace, name}: ReleaseName): Promise<Result<readonly JournalEntry[]>> => {
+	const {files, place} = session;
 	const read = await files.readJournal();
-	return read.ok
-		? ok(entriesOf(read.value.entries, {
-			context: place.context,
-			server: place.server,
-			namespace: namespace ?? place.namespace,
-			name,
-		}))
-		: read;
+	if (!read.ok) {
+		return read;
+	}
+
+	const release = {namespace: namespace ?? place.namespace, name};
+	const entries = entriesOf(read.value.entries, {context: place.context, server: place.server, ...release});
+	const recovered = await recoverLostRun(session, release, entries);
+	if (!recovered.ok) {
+		return recovered;
+	}
+
+	if (!session.readOnly) {
+		for (const entry of recovered.value) {
+			// If this write fails, the next command recovers the same outcome again.
+			await files.journal(entry);
+		}
+	}
+
+	return ok([...entries, ...recovered.value]);
 };

@@ -34,7 +34,7 @@ export type TriageQuery = ReleaseQuery & {
 export type TriagedRelease = LoadedHistory & {readonly triage: Triage};
 
 /** The history of a release that has no record: what a log says of it, or what is left of it in the cluster, is judged all the same. */
-const nothingRecorded = ({place, driver}: Session, {namespace, name}: ReleaseQuery): LoadedHistory => ({
+export const nothingRecorded = ({place, driver}: Session, {namespace, name}: ReleaseQuery): LoadedHistory => ({
 	history: readHistory({
 		namespace: namespace ?? place.namespace, name, revision: null, driver: driver ?? 'secret',
 	}, []),

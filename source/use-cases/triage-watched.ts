@@ -3,10 +3,12 @@ import {watching} from '../core/lock/words.ts';
 import type {Sample, Samples} from '../core/lock/types.ts';
 import {known, type Known} from '../core/problem/known.ts';
 import {fail, type Result} from '../core/problem/problem.ts';
+import {actEnd, actsOf} from '../core/report/acts.ts';
 import type {Session} from '../ports/session.ts';
 import type {Step, Steps} from '../ports/step.ts';
 import {takeSample} from './lock/take-sample.ts';
 import {inside} from './progress.ts';
+import {readOwnEntries} from './read-own-entries.ts';
 import {triageRelease, type TriagedRelease, type TriageQuery} from './triage-release.ts';
 
 /** How a release is judged, and for how many seconds a lock is watched for signs of its client; zero for not at all. */
@@ -43,6 +45,14 @@ The partial value is the verdict before that, which stands where the watching is
 */
 export async function * triageWatched(session: Session, query: WatchedQuery, signal: AbortSignal): Steps<TriagedRelease> {
 	const first = yield * inside(triageRelease(session, query, signal));
+	// Reading the journal settles an action whose helm-triage died, even if no release is left to diagnose.
+	const entries = await readOwnEntries(session, first.ok ? first.value.history.release : query);
+	const last = entries.ok ? actsOf(entries.value).at(-1) : undefined;
+	if (!first.ok && first.problem.code === 'not-found' && last?.action === 'uninstall') {
+		const release = `${query.namespace ?? session.place.namespace}/${query.name}`;
+		return fail('not-found', first.problem.message, `An uninstall was started from this machine at ${last.began} (${actEnd(last)}). See \`helm-triage report ${release}\`.`);
+	}
+
 	const {watchFor} = query;
 	if (!first.ok || watchFor <= 0 || session.world === 'folder' || first.value.triage.lock === null) {
 		return first;

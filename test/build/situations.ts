@@ -19,6 +19,7 @@ export const situations = [
 	'final-write-lost',
 	'forbidden',
 	'huge-ledger',
+	'unattended-action',
 	'ledger-mismatch',
 	'values-lost',
 	'corrupt-record',

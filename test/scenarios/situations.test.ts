@@ -10,6 +10,7 @@ import {situations} from '../build/situations.ts';
 /** Situations that one major cannot get into. */
 const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
 	'apply-conflict': {majors: [4], why: 'Helm 3 has no server-side apply'},
+	'unattended-action': {majors: [], why: 'It depends on the local journal, which recordings do not hold; see test/cluster/unattended.test.ts'},
 };
 
 const known = new Set<string>([...situations, 'none']);

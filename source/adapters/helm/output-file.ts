@@ -1,7 +1,10 @@
-import {mkdir, open, readdir, rename, rm, type FileHandle} from 'node:fs/promises';
+import {randomUUID} from 'node:crypto';
+import {mkdir, open, readdir, readFile, rename, rm, stat, writeFile, type FileHandle} from 'node:fs/promises';
+import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import type {HelmProcess} from '../../core/lock/own-run.ts';
+import {isRunOf, type HelmProcess} from '../../core/lock/own-run.ts';
+import type {HelmLog, JournalEntry} from '../../ports/file-system.ts';
 
 /** A file that Helm writes its output to, raw, while it runs. */
 export type OutputFile = {
@@ -9,7 +12,11 @@ export type OutputFile = {
 	readonly handle: FileHandle;
 };
 
-const rawName = /^(?<stamp>\d{8}T\d{6})Z-\d+-(?<pid>\d+)\.raw$/v;
+/** `TIME-N-pPARENT-PID.raw` while Helm runs and `TIME-N-pPARENT.log` once redacted. Older versions left out the parent. */
+const outputName = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(?<pid>\d+)\.raw|\.log)$/v;
+
+/** Keeps the logs of runs in the same second apart. */
+let runCount = 0;
 
 const stemOf = (file: string): string => file.slice(0, file.lastIndexOf('-'));
 
@@ -19,7 +26,7 @@ const stamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gv,
 export const openOutput = async (folder: string): Promise<OutputFile> => {
 	await mkdir(folder, {recursive: true, mode: 0o700});
 	for (let attempt = 0; ; attempt++) {
-		const file = path.join(folder, `${stamp()}-${attempt}-${process.pid}.raw`);
+		const file = path.join(folder, `${stamp()}-${runCount++}-p${process.pid}-${process.pid}.raw`);
 		try {
 			return {file, handle: await open(file, 'wx+', 0o600)};
 		} catch (error) {
@@ -68,54 +75,120 @@ export const replaceByRedacted = async (raw: string, redact: (text: string) => s
 	return file;
 };
 
-const isRunning = (pid: number): boolean => {
+/** An output file. `pid` is Helm's process ID, or null once the file has been redacted. */
+type Output = Pick<HelmProcess, 'started' | 'parentPid'> & {readonly file: string; readonly pid: number | null};
+
+const listOutputs = async (folder: string): Promise<readonly Output[]> => {
+	const names = await readdir(folder).catch(() => []);
+	return names.toSorted((a, b) => a.localeCompare(b, 'en', {numeric: true})).flatMap(name => {
+		const {stamp: time, parent, pid} = outputName.exec(name)?.groups ?? {};
+		return time === undefined
+			? []
+			: [{
+				file: path.join(folder, name),
+				started: Date.parse(time.replace(/^(\d{4})(\d{2})(\d{2})T(\d{2})(\d{2})(\d{2})$/v, '$1-$2-$3T$4:$5:$6Z')),
+				parentPid: parent === undefined ? undefined : Number(parent),
+				pid: pid === undefined ? null : Number(pid),
+			}];
+	});
+};
+
+/** Whether a process that was alive at `seenAt` still is. After a reboot its ID may belong to another process. */
+const isRunning = async (pid: number, seenAt: number): Promise<boolean> => {
+	if (seenAt < Date.now() - (os.uptime() * 1000)) {
+		return false;
+	}
+
 	try {
 		process.kill(pid, 0);
-		return true;
 	} catch (error) {
 		return (error as NodeJS.ErrnoException).code === 'EPERM';
 	}
+
+	// In a container without an init process, an orphan that has exited stays a zombie.
+	return !/^State:\s+Z/mv.test(await readFile(`/proc/${pid}/status`, 'utf8').catch(() => ''));
 };
 
-/** Redacts what runs left behind whose start of ours did not see their end: a lost terminal leaves Helm running and its output raw. */
+const isHelmRunning = async ({file, pid}: Output): Promise<boolean> => {
+	if (pid === null) {
+		return false;
+	}
+
+	const stats = await stat(file).catch(() => null);
+	return stats !== null && isRunning(pid, stats.mtimeMs);
+};
+
+/** Redacts the raw output of every Helm that exited after its helm-triage did. */
 export const sweepOutputs = async (folder: string, redact: (text: string) => string): Promise<void> => {
-	const names = await readdir(folder).catch(() => []);
-	for (const name of names) {
-		const pid = rawName.exec(name)?.groups?.['pid'];
-		if (pid !== undefined && !isRunning(Number(pid))) {
-			await replaceByRedacted(path.join(folder, name), redact);
+	for (const output of await listOutputs(folder)) {
+		const {file, pid, parentPid, started} = output;
+		if (pid === null || await isHelmRunning(output)) {
+			continue;
+		}
+
+		if (parentPid === undefined || parentPid === process.pid || !await isRunning(parentPid, started)) {
+			await replaceByRedacted(file, redact);
 		}
 	}
 };
 
 const tailBytes = 4096;
 
-/** The last line with something in it. */
-const lastLineOf = async (file: string): Promise<string> => {
+const readTail = async (file: string): Promise<string> => {
 	const handle = await open(file, 'r');
 	try {
 		const {size} = await handle.stat();
 		const {buffer, bytesRead} = await handle.read(new Uint8Array(tailBytes), 0, tailBytes, Math.max(size - tailBytes, 0));
-		return new TextDecoder().decode(buffer.subarray(0, bytesRead)).split('\n').findLast(line => line.trim() !== '')?.trim() ?? '';
+		return new TextDecoder().decode(buffer.subarray(0, bytesRead));
 	} finally {
 		await handle.close();
 	}
 };
 
-const startOf = (stamped: string): number => Date.parse(stamped.replace(/^(\d{4})(\d{2})(\d{2})T(\d{2})(\d{2})(\d{2})$/v, '$1-$2-$3T$4:$5:$6Z'));
-
-/** The Helms whose output files are not redacted yet and whose processes run: those of this start, and of earlier ones that lost their terminal. A file that cannot be read any more is left out. */
+/** The Helm processes that any helm-triage started on this machine and that are still running. */
 export const runningOutputs = async (folder: string): Promise<readonly HelmProcess[]> => {
-	const names = await readdir(folder).catch(() => []);
-	const found = await Promise.all(names.map(async (name): Promise<HelmProcess | null> => {
-		const parts = rawName.exec(name)?.groups;
-		const pid = Number(parts?.['pid']);
-		if (parts === undefined || pid === process.pid || !isRunning(pid)) {
-			return null;
+	const running: HelmProcess[] = [];
+	for (const output of await listOutputs(folder)) {
+		const {file, pid, parentPid, started} = output;
+		if (pid !== null && pid !== process.pid && await isHelmRunning(output)) {
+			const tail = await readTail(file).catch(() => '');
+			running.push({pid, parentPid, started, lastLine: tail.trimEnd().split('\n').at(-1)!.trim()});
 		}
+	}
 
-		const lastLine = await lastLineOf(path.join(folder, name)).catch(() => null);
-		return lastLine === null ? null : {pid, started: startOf(parts['stamp']!), lastLine};
-	}));
-	return found.filter(one => one !== null);
+	return running;
+};
+
+/** Reads the log of a run whose helm-triage and Helm have both exited. Null while either may be running. */
+export const readLostOutput = async (folder: string, start: JournalEntry): Promise<HelmLog | null> => {
+	if (start.pid !== undefined && (start.host !== os.hostname() || await isRunning(start.pid, Date.parse(start.time)))) {
+		return null;
+	}
+
+	const outputs = await listOutputs(folder);
+	const matches = outputs.filter(output => isRunOf(start, output));
+	// An unversioned entry is matched by time alone, which is only safe with exactly one candidate.
+	if (start.pid === undefined && matches.length !== 1) {
+		return null;
+	}
+
+	const output = matches.at(-1);
+	if (output === undefined) {
+		return {file: null, output: ''};
+	}
+
+	return await isHelmRunning(output) ? null : {file: output.file, output: await readFile(output.file, 'utf8')};
+};
+
+/** Replaces a log with its redacted text. It may have been swept already, by a command that did not know the release's secrets. */
+export const replaceOutput = async (file: string, redacted: string): Promise<string> => {
+	const log = file.endsWith('.raw') ? `${stemOf(file)}.log` : file;
+	const temporary = `${log}.${randomUUID()}`;
+	await writeFile(temporary, redacted, {mode: 0o600});
+	await rename(temporary, log);
+	if (log !== file) {
+		await rm(file, {force: true});
+	}
+
+	return log;
 };

@@ -8,5 +8,5 @@ export const parseVersion = (text: string): HelmVersion | null => {
 	return version === undefined || !Number.isSafeInteger(major) || !Number.isSafeInteger(minor) ? null : {version, major: major!, minor: minor!};
 };
 
-/** Whether rollbacks are run with it: 3.18 or newer, 4.1 or newer. What is older, or a major that nobody has seen yet, gets commands to look at only. */
-export const isSupported = ({major, minor}: HelmVersion): boolean => (major === 3 && minor >= 18) || (major === 4 && minor >= 1);
+/** Helm 3.14 or newer and Helm 4 are supported. Any other version blocks a plan until it is acknowledged. */
+export const isSupported = ({major, minor}: HelmVersion): boolean => (major === 3 && minor >= 14) || major === 4;

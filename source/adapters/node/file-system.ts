@@ -1,9 +1,10 @@
+import {ok} from '../../core/problem/problem.ts';
 import type {FileSystem} from '../../ports/file-system.ts';
 import {listBackups, readBackup, writeBackup} from './backup.ts';
 import {appendJournal, readJournal} from './journal.ts';
 import {readInput} from './read-input.ts';
 import {saveFile} from './save-file.ts';
-import {stateFolder} from './state-folder.ts';
+import {helmOutputFolder, stateFolder, unreadable, unwritable} from './state-folder.ts';
 
 /** The state folder on disk, named by the environment (`XDG_STATE_HOME`, `HOME`). Nothing is made before it is needed. */
 export const createFileSystem = (environment: Readonly<Record<string, string | undefined>>): FileSystem => {
@@ -14,6 +15,23 @@ export const createFileSystem = (environment: Readonly<Record<string, string | u
 		listBackups: async () => listBackups(state),
 		readBackup: async id => readBackup(state, id),
 		readJournal: async () => readJournal(state),
+		async readHelmLog(start) {
+			const {readLostOutput} = await import('../helm/output-file.ts');
+			const folder = helmOutputFolder(environment);
+			try {
+				return ok(await readLostOutput(folder, start));
+			} catch (error) {
+				return unreadable(folder, error);
+			}
+		},
+		async replaceHelmLog(file, redacted) {
+			const {replaceOutput} = await import('../helm/output-file.ts');
+			try {
+				return ok(await replaceOutput(file, redacted));
+			} catch (error) {
+				return unwritable(file, error);
+			}
+		},
 		saveFile,
 		readInput,
 	};

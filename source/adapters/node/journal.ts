@@ -1,7 +1,8 @@
 import {open, readFile, type FileHandle} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import {readEntries} from '../../core/journal/journal-text.ts';
+import process from 'node:process';
+import {journalFormat, readEntries} from '../../core/journal/journal-text.ts';
 import {fileErrorCode} from '../../core/problem/file-error.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {JournalEntry} from '../../ports/file-system.ts';
@@ -53,7 +54,7 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 			await handle.chmod(0o600);
 		}
 
-		const line = `${JSON.stringify({...entry, person: entry.person ?? personHere()})}\n`;
+		const line = `${JSON.stringify({format: journalFormat, ...entry, person: entry.person ?? personHere(), host: os.hostname(), pid: process.pid})}\n`;
 		await handle.appendFile(await endsMidLine(handle, size) ? `\n${line}` : line);
 		await handle.sync();
 		if (size === 0) {

@@ -9,7 +9,8 @@ import {reportMarkdown} from './report/markdown.ts';
 /** `report`: what was seen, decided and done about a release, and what is left to do. Exits 0 whenever it could read. */
 export const report: Command = {
 	name: 'report',
-	summary: 'write down a release: what was seen, decided and run, before and after, what is left to do',
+	summary: 'Write an incident report for a release',
+	examples: ['report payments/api > incident.md'],
 	usage: ['report NAME', 'report NAMESPACE/NAME'],
 	notes: [
 		'Markdown, or JSON with -o json. Times are UTC; secrets are hidden as everywhere.',
@@ -19,7 +20,7 @@ export const report: Command = {
 	outputs: ['text', 'json'],
 	async run(context) {
 		const {output} = context;
-		const release = releaseNamed(context, report);
+		const release = releaseNamed(context, report, {revisions: 'ignore'});
 		return release.ok ? reportOne(release.value, context) : output.problem(release.problem);
 	},
 };

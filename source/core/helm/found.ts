@@ -1,4 +1,4 @@
-/** The Helm binary that was found. `supported`: 3.18 or newer, 4.1 or newer; others get commands printed only. */
+/** The Helm binary that was found. `supported`: Helm 3.14 or newer, or Helm 4. */
 export type HelmFound = {
 	readonly path: string;
 	readonly version: string;

@@ -1,4 +1,4 @@
-import {isMapping} from '../record/json-kinds.ts';
+import {isList, isMapping} from '../record/json-kinds.ts';
 import {parseJson} from '../record/parse-json.ts';
 import type {JsonValue} from '../record/types.ts';
 
@@ -14,7 +14,15 @@ export type JournalEntry = {
 	readonly step: string | null;
 	readonly result: string;
 	readonly reason: string | null;
+	/** On an action's last entry: everything the user was told about its outcome, redacted. */
+	readonly details?: readonly string[];
+	/** The machine and helm-triage process that wrote the entry. Missing in unversioned entries. */
+	readonly host?: string;
+	readonly pid?: number;
 };
+
+/** The `format` of new journal entries. Entries without one are read the same way. */
+export const journalFormat = 'helm-triage/journal/v1';
 
 const fields = ['context', 'server', 'person', 'release', 'digest', 'step', 'reason'] as const;
 
@@ -23,6 +31,11 @@ const textOrNull = (value: JsonValue | undefined): string | null => typeof value
 const entryIn = (line: string): JournalEntry | null => {
 	const value = parseJson(line);
 	if (!isMapping(value) || typeof value['time'] !== 'string' || typeof value['action'] !== 'string' || typeof value['result'] !== 'string') {
+		return null;
+	}
+
+	const {format = journalFormat, details = null, host, pid} = value;
+	if (format !== journalFormat) {
 		return null;
 	}
 
@@ -39,10 +52,12 @@ const entryIn = (line: string): JournalEntry | null => {
 		step: step!,
 		result,
 		reason: reason!,
+		...isList(details) && {details: details.filter(detail => typeof detail === 'string')},
+		...typeof host === 'string' && typeof pid === 'number' && {host, pid},
 	};
 };
 
-/** Reads a journal's text: JSON lines, oldest first. A line that is no entry, as a crash leaves one that was cut off, is counted and left out. */
+/** Reads a journal's text: JSON lines, oldest first. Lines that are truncated or in an unknown format are counted as unreadable. */
 export const readEntries = (text: string): {readonly entries: readonly JournalEntry[]; readonly unreadable: number} => {
 	const lines = text.split('\n').filter(line => line.trim() !== '');
 	const entries = lines.map(line => entryIn(line)).filter(entry => entry !== null);

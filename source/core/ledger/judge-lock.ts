@@ -24,10 +24,10 @@ const isRecent = ({lastWork}: LockSigns, {now, nowIsFloor}: LockInput, timeout: 
 	return quiet === null || quiet >= timeout ? false : (nowIsFloor ? null : true);
 };
 
-/** Whether somebody holds the lock. What was seen of the client goes before a person's word only where Helm itself was seen at work; age decides where nothing else does. */
+/** Whether somebody holds the lock. Direct evidence of a live client overrides `--client-dead`; age decides where nothing else does. */
 const verdictByClient = (since: number | null, input: LockInput, timeout: number): LockVerdict => {
 	const {signs = noSigns, clientDead} = input;
-	if (signs.moved?.byHelm === true) {
+	if (signs.moved?.byHelm === true || signs.alive !== null) {
 		return 'held';
 	}
 
@@ -35,7 +35,7 @@ const verdictByClient = (since: number | null, input: LockInput, timeout: number
 		return 'stale';
 	}
 
-	if (signs.moved !== null || signs.alive !== null) {
+	if (signs.moved !== null) {
 		return 'held';
 	}
 
@@ -83,7 +83,9 @@ Of an operation that nobody holds, live objects decide the rest: where all of it
 export const judgeLock = (history: History, input: LockInput): Lock | null => {
 	const last = lastRevision(history);
 	const revision = last?.revision ?? null;
-	if (last === null || revision === null || !isPending(last.status)) {
+	// A running Helm also holds the release before its first write, and during an uninstall.
+	const isClientAlive = (input.signs ?? noSigns).alive !== null;
+	if (last === null || revision === null || !(isClientAlive || isPending(last.status))) {
 		return null;
 	}
 

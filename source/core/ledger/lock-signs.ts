@@ -2,7 +2,7 @@
 export type LockSigns = {
 	/** Something moved between two samples; `byHelm` where a client of Helm wrote it, so that one lives. */
 	readonly moved: {readonly words: string; readonly byHelm: boolean} | null;
-	/** A pod that works on this release still runs, in words. */
+	/** Describes a pod or local Helm process that is still working on this release. */
 	readonly alive: string | null;
 	/** The pod that made the record is seen ended, in words. */
 	readonly ended: string | null;

@@ -50,10 +50,10 @@ const thresholdInWords = ({staleAfter}: LockInput, timeout: EffectiveTimeout): s
 };
 
 /** What was seen of the client, as far as the verdict rests on it. */
-const signsInWords = ({signs = noSigns, now, clientDead}: LockInput, {since, byClient: verdict, timeout: {seconds: timeout}}: Judged): readonly string[] => {
+const signsInWords = ({signs = noSigns, now}: LockInput, {since, byClient: verdict, timeout: {seconds: timeout}}: Judged): readonly string[] => {
 	const {moved, alive, ended, lastWork} = signs;
 	const sentence = (words: string): string => `${capital(words)}.`;
-	const rests = verdict === 'held' ? [moved?.words, clientDead === null ? alive : null] : [ended];
+	const rests = verdict === 'held' ? [moved?.words, alive] : [ended];
 	const quiet = ageOf(lastWork?.at ?? null, now);
 	return [
 		...rests.filter(words => words !== undefined && words !== null).map(words => sentence(words)),
@@ -75,8 +75,7 @@ const skipped = (history: History, last: Revision): readonly string[] => {
 		: [`Helm does not read record ${newest.revision} above it, so ${last.revision} is the last one for Helm and locks the release.`];
 };
 
-/** What the verdict on a lock rests on, a sentence each, the weightiest first. */
-export const lockReasons = (history: History, last: Revision, judged: Judged, input: LockInput): readonly string[] => [
+const inferredReasons = (history: History, last: Revision, judged: Judged, input: LockInput): readonly string[] => [
 	...(input.clientDead === null ? [] : [`You said that its client is dead: ${input.clientDead}.`]),
 	...signsInWords(input, judged),
 	ageInWords(judged.since, input),
@@ -86,3 +85,11 @@ export const lockReasons = (history: History, last: Revision, judged: Judged, in
 	...(judged.byClient === 'cannot-tell' ? [settledBy(input, judged.since)] : []),
 	...(last.statusSource === 'label' ? ['Its status is known from the label alone: the body was not read.'] : []),
 ];
+
+/** The evidence for the verdict on a lock, one sentence each, strongest first. */
+export const lockReasons = (history: History, last: Revision, judged: Judged, input: LockInput): readonly string[] => {
+	const {alive, moved} = input.signs ?? noSigns;
+	return alive !== null || moved?.byHelm === true
+		? [...signsInWords(input, judged), 'Wait for that client to finish, or stop it first; --client-dead cannot override a running client.']
+		: inferredReasons(history, last, judged, input);
+};

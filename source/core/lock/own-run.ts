@@ -1,10 +1,13 @@
 import type {JournalEntry} from '../journal/journal-text.ts';
 import {millisecondsOf} from '../ledger/times.ts';
+import type {Known} from '../problem/known.ts';
 import {ago} from '../text/times.ts';
 
 /** A Helm that an earlier start of helm-triage began on this machine, as its output file tells. */
 export type HelmProcess = {
 	readonly pid: number;
+	/** The helm-triage process that started it. Older versions did not record this. */
+	readonly parentPid?: number | undefined;
 	/** Milliseconds since the epoch, by this machine: when its output file was made. */
 	readonly started: number;
 	/** The last line that it printed, raw; empty where it printed none. */
@@ -20,12 +23,24 @@ export type OwnRun = {
 	readonly action: string;
 	/** The Helm that still runs for it on this machine; null where none does, which proves nothing: the journal may be shared between machines. */
 	readonly helm: HelmProcess | null;
+	/** Set once the outcome has been recovered from Helm's log. */
+	readonly outcome?: {readonly result: string; readonly message: string; readonly logFile: string | null};
 };
 
 /** Milliseconds that may lie between the journal's line and Helm's output file. */
 const slack = 10_000;
 
-const isStart = ({step, result}: JournalEntry): boolean => step === 'run' && result === 'started';
+/** The same limit for runs that are also matched by process ID. */
+const maxStartDelayMs = 300_000;
+
+/** Whether a Helm process or log belongs to the journal entry that announced the run. Logs are stamped in whole seconds. */
+export const isRunOf = ({time, pid}: JournalEntry, {started, parentPid}: Pick<HelmProcess, 'started' | 'parentPid'>): boolean => {
+	const delay = started - Date.parse(time);
+	return parentPid === pid && (pid === undefined ? Math.abs(delay) <= slack : delay > -1000 && delay <= maxStartDelayMs);
+};
+
+/** Whether this entry was written just before Helm started. */
+export const isStart = ({step, result}: JournalEntry): boolean => step === 'run' && result === 'started';
 
 /**
 The last run of Helm that the journal began and did not end, among the entries of one release (oldest first), with the Helm that still runs for it; null where every run has its end.
@@ -43,7 +58,7 @@ export const ownRunOf = (entries: readonly JournalEntry[], running: readonly Hel
 		seen,
 		person: start.person,
 		action: start.action,
-		helm: running.find(candidate => candidate.started >= started - slack && candidate.started <= started + slack) ?? null,
+		helm: running.find(candidate => isRunOf(start, candidate)) ?? null,
 	};
 };
 
@@ -54,3 +69,6 @@ export const ownRunInWords = ({started, seen, person, action, helm}: OwnRun): st
 		? `${began} and did not see its end; no Helm of it runs on this machine`
 		: `${began}, and its Helm (process ${helm.pid}) still runs on this machine${helm.lastLine === '' ? '' : `: ${helm.lastLine}`}`;
 };
+
+/** Describes the local Helm process that is working on the release, if there is one. */
+export const describeRunningHelm = (run: Known<OwnRun | null>): string | null => run.known && run.value?.helm ? ownRunInWords(run.value) : null;

@@ -6,7 +6,7 @@ import type {Revision} from '../ledger/types.ts';
 import {isYounger} from './find-runners.ts';
 import type {LastWork, WorkSeen} from './last-work.ts';
 import {movementInWords, runnerInWords} from './words.ts';
-import {ownRunInWords, type OwnRun} from './own-run.ts';
+import {describeRunningHelm, type OwnRun} from './own-run.ts';
 import type {Runner, Runners, Samples} from './types.ts';
 
 /** What was read for a lock beyond its age. */
@@ -28,9 +28,9 @@ const movedSign = ({samples}: LockFacts, now: number | null): LockSigns['moved']
 const runnerSigns = ({runners, ownRun}: LockFacts, made: number | null, now: number | null): Pick<LockSigns, 'alive' | 'ended'> => {
 	const found: readonly Runner[] = runners.known ? runners.value.found : [];
 	const own = found.filter(({tie}) => tie === 'release');
-	const ours = ownRun.known ? ownRun.value : null;
-	if (ours !== null && ours.helm !== null) {
-		return {alive: ownRunInWords(ours), ended: null};
+	const local = describeRunningHelm(ownRun);
+	if (local !== null) {
+		return {alive: local, ended: null};
 	}
 
 	const alive = own.find(({state}) => state === 'running');

@@ -29,9 +29,9 @@ export const stateNow = (history: History): readonly string[] => {
 };
 
 /** What is true when a rollback ended well. */
-export const goodEnd = ({plan, after, strangers, backup}: RollbackOutcome): readonly string[] => [
+export const goodEnd = ({plan, after, revision, strangers, backup}: RollbackOutcome): readonly string[] => [
 	...after === null ? [] : stateNow(after),
-	`It is a rollback to ${plan.to}; nothing takes it back, the next upgrade or rollback goes on from it.`,
+	`${revision === null || revision === after?.believed.last ? 'It' : `Revision ${revision}`} is a rollback to ${plan.to}; nothing takes it back, the next upgrade or rollback goes on from it.`,
 	...strangers.map(({what}) => what),
 	...backup === null ? [] : [`The records as they were before are in ${backup}.`],
 ];

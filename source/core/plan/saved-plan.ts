@@ -7,6 +7,9 @@ import type {Plan, PlannedPatch} from './types.ts';
 /** The file in a backup that says what the records were saved for. No object can have this name, so that no record takes its place. */
 export const planFile = '_plan.json';
 
+/** The `format` in a new backup's plan file. It covers the whole folder. Backups without one are read the same way. */
+export const backupFormat = 'helm-triage/backup/v1';
+
 /** The beginning of the names of a backup's files that hold live objects, whole, as the API gave them. */
 export const objectFolder = 'objects/';
 
@@ -46,5 +49,5 @@ export const savedPlan = (plan: Plan): string => {
 		cluster: {context: cluster.context, server: cluster.server, uid: cluster.uid},
 		writes: [...takenAway(plan), ...steps.flatMap(({patch}) => patch === null ? [] : [patch])],
 	};
-	return `${JSON.stringify(saved, null, '\t')}\n`;
+	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
 };

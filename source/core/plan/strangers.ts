@@ -39,7 +39,8 @@ export const strangersAtFirstWrite = (plan: Plan, now: readonly SeenRecord[]): r
 	];
 };
 
-const isOurs = ({to}: Plan, revision: Revision): boolean => {
+/** Whether a revision looks like the result of a rollback to `to`. A failed rollback does not name its target. */
+export const isRollbackTo = (to: number | null, revision: Revision): boolean => {
 	const text = revision.description ?? '';
 	return rollbackTarget(revision) === to || (revision.status === 'failed' && /^(?:Rollback|Release) "/v.test(text));
 };
@@ -47,7 +48,7 @@ const isOurs = ({to}: Plan, revision: Revision): boolean => {
 /** The revision that a rollback wrote: the first new one that says so; null when there is none. */
 export const ourRevision = (plan: Plan, after: History): Revision | null => newOnes(plan.records, after.revisions.map(revision => ({name: revision.record.object.name, revision})))
 	.map(({revision}) => revision)
-	.filter(revision => isOurs(plan, revision))
+	.filter(revision => isRollbackTo(plan.to, revision))
 	.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0))[0] ?? null;
 
 /** Who else wrote, by the bodies, when Helm has ended: new revisions that are not ours, and records that are gone. */
@@ -107,4 +108,34 @@ export const lateWrites = (settled: readonly SeenRecord[], now: readonly SeenRec
 		}),
 		...settled.filter(({name}) => now.every(record => record.name !== name)).map(({revision}): Stranger => ({revision, what: `The record of ${words(revision)} was deleted.`})),
 	];
+};
+
+/** Changes to the records after an action: new deploys, and writes that no new deploy explains. */
+export type LaterChanges = {readonly deploys: readonly Stranger[]; readonly late: readonly Stranger[]};
+
+/**
+Separates new deploys from late writes by the client that held the lock.
+
+A deploy adds a higher revision, supersedes or re-saves the revision it starts from, and may prune history. The old client rewrites its own revision.
+*/
+export const classifyChanges = (settled: readonly SeenRecord[], now: readonly SeenRecord[]): LaterChanges => {
+	const newest = Math.max(0, ...settled.map(({revision}) => revision ?? 0));
+	const added = newOnes(settled, now).filter(({revision}) => (revision ?? 0) > newest);
+	if (added.length === 0 || (newest === 0 && added.every(({revision}) => revision !== 1))) {
+		return {deploys: [], late: lateWrites(settled, now)};
+	}
+
+	const base = settled.find(({status}) => status === 'deployed') ?? settled.find(({revision}) => revision === newest);
+	const unexplained = now.filter(record => {
+		const old = settled.find(({name}) => name === record.name);
+		if (old === undefined) {
+			return !added.includes(record);
+		}
+
+		return record.status === 'superseded' ? isPending(old.status) : old !== base || record.status !== old.status;
+	});
+	return {
+		deploys: added.map(({revision, status}) => ({revision, what: `A new deploy created ${words(revision)} (${status ?? 'no status'}) after this action.`})),
+		late: lateWrites(settled.filter(({name}) => unexplained.some(record => record.name === name)), unexplained),
+	};
 };

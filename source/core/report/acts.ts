@@ -13,6 +13,8 @@ export type Act = {
 	readonly result: string | null;
 	/** What the line of its end has to say. */
 	readonly why: string | null;
+	/** What the user was told about the outcome. Older journals do not have it. */
+	readonly details?: readonly string[];
 	/** From which revision to which, and what was acknowledged. */
 	readonly about: string | null;
 	/** The person's word that the client of a lock was dead; null where none was needed. */
@@ -52,12 +54,13 @@ const isSame = (act: Act, {digest, action}: JournalEntry): boolean => act.ended 
 /** The last part of a folder's path is the backup's id, on any system. */
 const idIn = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 
-const joined = (act: Act, {time, step, result, reason}: JournalEntry): Act => step === null
+const joined = (act: Act, {time, step, result, reason, details}: JournalEntry): Act => step === null
 	? {
 		...act,
 		ended: time,
 		result,
 		why: reason,
+		...details && {details},
 	}
 	: {
 		...act,

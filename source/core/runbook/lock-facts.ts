@@ -2,6 +2,7 @@ import {lastRevision} from '../ledger/believed.ts';
 import {noSigns, type LockSigns} from '../ledger/lock-signs.ts';
 import {isPending} from '../ledger/status.ts';
 import {lastWork, writtenObjects, type WorkSeen} from '../lock/last-work.ts';
+import {describeRunningHelm} from '../lock/own-run.ts';
 import {lockSigns} from '../lock/signs.ts';
 import {known, type Known} from '../problem/known.ts';
 import type {Facts} from './types.ts';
@@ -11,14 +12,14 @@ type Read = Pick<Facts, 'history' | 'now' | 'drift' | 'health' | 'samples' | 'ru
 /** Helm's newest write among the live objects of the newest revision. */
 export const workOf = ({drift}: Pick<Facts, 'drift'>): Known<WorkSeen> => drift.known ? known(lastWork(writtenObjects(drift.value.report.objects))) : drift;
 
-/** What was seen of the client of the lock that the last record is, from all that was read; nothing where it is none. */
+/** What was seen of the client of the lock that the last record is, from all that was read; without a pending record, only a local Helm process counts. */
 export const signsOf = ({
 	history, now, drift, health, samples, runners, ownRun,
 }: Read): LockSigns => {
 	const last = lastRevision(history);
 	const hooks = health.known ? health.value.hooks : [];
 	return last === null || !isPending(last.status)
-		? noSigns
+		? {...noSigns, alive: describeRunningHelm(ownRun)}
 		: lockSigns(last, {
 			samples,
 			runners,

@@ -1,10 +1,11 @@
+import type {RuleId} from '../explain/rule-id.ts';
 import type {Severity} from './types.ts';
 
 /** Rows that are only symptoms beside another one. `from` is how grave the other must be; `recorded`, that a record says it, and not a log alone, which may be of another time. */
-type Symptom = {readonly of: string; readonly from: Severity; readonly recorded?: true; readonly rows: readonly string[]};
+type Symptom = {readonly of: RuleId; readonly from: Severity; readonly recorded?: true; readonly rows: readonly RuleId[]};
 
 /** Rows that say why the newest revision failed, and so more than that it did. */
-const refusals: readonly string[] = ['hook-leftover', 'hook-failed', 'immutable-field', 'apply-conflict', 'ownership-refused', 'cluster-blocks', 'forbidden', 'object-invalid', 'mixed-writers'];
+const refusals: readonly RuleId[] = ['hook-leftover', 'hook-failed', 'immutable-field', 'apply-conflict', 'ownership-refused', 'cluster-blocks', 'forbidden', 'object-invalid', 'mixed-writers'];
 
 /** Which findings say nothing more once another one is there. */
 export const symptoms: readonly Symptom[] = [
@@ -29,10 +30,10 @@ export const symptoms: readonly Symptom[] = [
 export const severities: readonly Severity[] = ['critical', 'warning', 'info'];
 
 /** Rows that come first however light they are: what runs now must be waited for before anything else is done. */
-export const leading: readonly string[] = ['operation-in-progress'];
+export const leading: readonly RuleId[] = ['operation-in-progress'];
 
 /** Rows that, as long as they are mere information, tell of what is around a release and not that anything went wrong: there is nothing to explain beside them. */
-export const circumstances: readonly string[] = ['forbidden', 'cluster-blocks', 'removed-api'];
+export const circumstances: readonly RuleId[] = ['forbidden', 'cluster-blocks', 'removed-api', 'unattended-action'];
 
 /** Rows that explain another finding, and are none by themselves. */
-export const companions: readonly string[] = ['image-changed-alone', 'values-changed-alone', 'chart-changed-alone'];
+export const companions: readonly RuleId[] = ['image-changed-alone', 'values-changed-alone', 'chart-changed-alone'];

@@ -28,6 +28,7 @@ import {removedApi} from './rows/removed-api.ts';
 import {rollbackNoEffect} from './rows/rollback-no-effect.ts';
 import {staleUpgradeLock} from './rows/stale-upgrade-lock.ts';
 import {stolenObject} from './rows/stolen-object.ts';
+import {unattendedAction} from './rows/unattended-action.ts';
 import {uninstallStuck} from './rows/uninstall-stuck.ts';
 import {uninstalledKept} from './rows/uninstalled-kept.ts';
 import {valuesChangedAlone} from './rows/values-changed-alone.ts';
@@ -71,6 +72,7 @@ export const rows: readonly Row[] = [
 	historyHole,
 	uninstalledKept,
 	hugeLedger,
+	unattendedAction,
 	imageChangedAlone,
 	valuesChangedAlone,
 	chartChangedAlone,

@@ -3,11 +3,14 @@ import type {Plan} from '../../core/plan/types.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import {askPerson} from '../person.ts';
+import {readOwnEntries} from '../read-own-entries.ts';
 import {writeJournal, type Line} from './write-journal.ts';
 
 /** Writes down what was decided before anything is run: a journal that cannot be written stops the plan. */
 export const declare = async (session: Session, plan: Plan): Promise<Result<null>> => {
 	await askPerson(session);
+	// Settles a lost run first, so that its outcome is not attributed to this action.
+	await readOwnEntries(session, plan.release);
 	const {clientDead, redactor} = session;
 	const locked = plan.steps.some(({id}) => id === 'watch');
 	const acknowledged = acknowledgedCodes(plan);

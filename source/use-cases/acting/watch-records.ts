@@ -1,46 +1,21 @@
-import {lateWrites, type SeenRecord} from '../../core/plan/strangers.ts';
-import {watchSeconds} from '../../core/plan/shared-steps.ts';
-import type {Plan} from '../../core/plan/types.ts';
+import type {History} from '../../core/ledger/types.ts';
 import type {RollbackOutcome, Stranger} from '../../core/plan/outcome.ts';
+import {watchSeconds} from '../../core/plan/shared-steps.ts';
+import {classifyChanges, type LaterChanges, type SeenRecord} from '../../core/plan/strangers.ts';
+import type {Plan} from '../../core/plan/types.ts';
+import type {Problem} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Step} from '../../ports/step.ts';
+import {loadHistoryOrNone} from '../load-history.ts';
+import {drained} from '../progress.ts';
 import {seeRecords} from './verify.ts';
 
-/** Seconds between two looks. */
-const pause = 5;
+const pollSeconds = 5;
 
-/** How far a watch has come, and what it found. */
-type Watch = {readonly passed: number; readonly skipped: boolean; readonly late: readonly Stranger[]};
-
-/**
-Watches the records of a release for a minute after an action on a lock, and ends early when something was written: the client that was taken for dead is not.
-
-Aborting the signal skips the rest. A look that fails is tried again at the next one.
-
-@yields How far it has come.
-*/
-async function * watchRecords(session: Session, plan: Plan, settled: readonly SeenRecord[], signal: AbortSignal): AsyncGenerator<Watch, Watch, void> {
-	for (let passed = 0; passed < watchSeconds; passed += pause) {
-		yield {passed, skipped: false, late: []};
-		await session.clock.sleep(pause * 1000, signal);
-		if (signal.aborted) {
-			return {passed, skipped: true, late: []};
-		}
-
-		const now = await seeRecords(session, plan, signal);
-		const late = now.ok ? lateWrites(settled, now.value) : [];
-		if (late.length > 0) {
-			return {passed: passed + pause, skipped: false, late};
-		}
-	}
-
-	return {passed: watchSeconds, skipped: false, late: []};
-}
-
-/** What a watch needs of an action's outcome, and adds to. */
+/** The parts of an action's outcome that the watch reads and updates. */
 export type Watched = Pick<RollbackOutcome, 'after' | 'strangers' | 'watch'> & {readonly plan: Plan; readonly phase: string};
 
-const seenOf = ({after}: Watched): readonly SeenRecord[] => (after?.revisions ?? []).map(({revision, record: {object}}) => ({
+const recordsOf = ({revisions}: History): readonly SeenRecord[] => revisions.map(({revision, record: {object}}) => ({
 	name: object.name,
 	uid: object.uid,
 	resourceVersion: object.resourceVersion,
@@ -48,26 +23,59 @@ const seenOf = ({after}: Watched): readonly SeenRecord[] => (after?.revisions ??
 	status: object.labels['status'] ?? null,
 }));
 
+/** Whether a plan acts on a lock, and so ends with a watch. */
+export const hasWatch = ({steps}: Plan): boolean => steps.some(({id}) => id === 'watch');
+
 /**
-Watches the records after an action on a lock; there is nothing to do after any other.
+Watches the records after an action on a lock, for `--watch-for` or one minute.
+
+A late write or an aborted signal ends the watch early. A new deploy does not, because the old client could still write after it. `deploying` names the record of a deploy that had begun before the watch.
 
 @yields The outcome so far.
 */
-export async function * watch<T extends Watched>(session: Session, checked: T, signal: AbortSignal): AsyncGenerator<Step<T>, T, void> {
-	let outcome = checked;
-	if (!outcome.plan.steps.some(({id}) => id === 'watch')) {
-		return outcome;
+export async function * watch<T extends Watched>(session: Session, checked: T, signal: AbortSignal, deploying: string | null = null): AsyncGenerator<Step<T>, {readonly outcome: T; readonly late: readonly Stranger[]}, void> {
+	const {plan, after, strangers} = checked;
+	if (!hasWatch(plan)) {
+		return {outcome: checked, late: []};
 	}
 
-	const watching = watchRecords(session, outcome.plan, seenOf(outcome), signal);
-	for (;;) {
-		const step = await watching.next();
-		const {passed, skipped, late} = step.value;
-		outcome = {...outcome, phase: 'watch' as const, watch: {passed, total: watchSeconds, skipped}, strangers: [...outcome.strangers, ...late]};
-		if (step.done) {
-			return outcome;
+	const total = session.watchFor ?? watchSeconds;
+	const initial = after === null ? null : recordsOf(after);
+	let baseline: readonly SeenRecord[] | undefined = initial?.filter(({name}) => name !== deploying);
+	let changes: LaterChanges = classifyChanges(baseline ?? [], initial ?? []);
+	let passed = 0;
+	const current = (skipped: boolean): T => ({...checked, phase: 'watch', watch: {passed, total, skipped}, strangers: [...strangers, ...changes.deploys, ...changes.late]});
+	while (passed < total && changes.late.length === 0) {
+		yield {kind: 'partial', value: current(false)};
+		const next = Math.min(passed + pollSeconds, total);
+		await session.clock.sleep((next - passed) * 1000, signal);
+		if (signal.aborted) {
+			break;
 		}
 
-		yield {kind: 'partial', value: outcome};
+		passed = next;
+		const now = await seeRecords(session, plan, signal);
+		if (now.ok) {
+			baseline ??= now.value;
+			changes = classifyChanges(baseline, now.value);
+		}
 	}
+
+	const outcome = current(total === 0 || signal.aborted);
+	// The final summary describes the release as it is now, even if the watch was interrupted.
+	const latest = outcome.strangers.length > strangers.length ? await drained(loadHistoryOrNone(session, plan.release, new AbortController().signal)) : null;
+	return {outcome: latest?.ok ? {...outcome, after: latest.value} : outcome, late: changes.late};
 }
+
+/** The error for an action that completed while another client was writing to the release. */
+export const lateWriteProblem = (plan: Plan, completed: string, late: readonly Stranger[]): Problem => ({
+	code: 'action-failed',
+	message: `${completed}, but somebody else works on this release: ${late.map(({what}) => what).join(' ')}${hasWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
+	hint: `Make sure that it has ended, then look at \`helm-triage triage ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
+});
+
+/** The journal's one-line summary of a completed action: concurrent writes and a skipped watch. */
+export const summarizeWatch = ({strangers, watch: watched}: Watched, {redactor}: Session): string | null => {
+	const notes = [...strangers.map(({what}) => what), ...watched?.skipped ? [`the watch was skipped after ${watched.passed} s`] : []];
+	return notes.length === 0 ? null : redactor.text(notes.join(' '));
+};

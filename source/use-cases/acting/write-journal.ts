@@ -1,5 +1,5 @@
 import type {Plan} from '../../core/plan/types.ts';
-import type {Result} from '../../core/problem/problem.ts';
+import type {Problem, Result} from '../../core/problem/problem.ts';
 import type {JournalEntry} from '../../ports/file-system.ts';
 import type {Session} from '../../ports/session.ts';
 import {personOf} from '../person.ts';
@@ -10,10 +10,15 @@ export type Line = {
 	readonly step: string | null;
 	readonly result: string;
 	readonly reason: string | null;
+	/** What the user was told about the outcome. Redacted when it is written. */
+	readonly details?: readonly string[];
 };
 
-/** Writes one line about a plan. Texts that may hold a secret must be redacted by the caller: the journal holds no values. */
-export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason}: Line): Promise<Result<null>> => {
+/** An error as the user saw it, for a line's `details`. */
+export const problemDetails = ({message, hint}: Problem): readonly string[] => hint === null ? [message] : [message, hint];
+
+/** Writes one line about a plan. A `reason` that may hold a secret must be redacted by the caller: the journal holds no values. */
+export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason, details}: Line): Promise<Result<null>> => {
 	const {files, clock} = session;
 	const entry: JournalEntry = {
 		time: new Date(clock.now()).toISOString(),
@@ -26,6 +31,7 @@ export const writeJournal = async (session: Session, {action: planned, cluster, 
 		step,
 		result,
 		reason,
+		...details && {details: details.flatMap(detail => session.redactor.text(detail).split('\n'))},
 	};
 	return files.journal(entry);
 };

@@ -1,5 +1,5 @@
 import {quoteCommand} from '../../core/command/command.ts';
-import type {HelmOutcome, Stranger} from '../../core/plan/outcome.ts';
+import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import {standingReasons} from '../../core/plan/reasons.ts';
 import type {HelmJudge} from '../../core/plan/helm-judge.ts';
 import type {Plan} from '../../core/plan/types.ts';
@@ -7,8 +7,8 @@ import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
 import {verify} from '../acting/verify.ts';
-import {watch} from '../acting/watch-records.ts';
-import {writeJournal} from '../acting/write-journal.ts';
+import {lateWriteProblem, summarizeWatch, watch} from '../acting/watch-records.ts';
+import {problemDetails, writeJournal} from '../acting/write-journal.ts';
 import {check} from './check.ts';
 import type {HelmAct, Runnable} from './moves.ts';
 import {prepare} from './prepare.ts';
@@ -43,14 +43,6 @@ const problemOf = <P extends Plan>(outcome: HelmOutcome<P>, {badEnd, afterBadEnd
 	hint: afterBadEnd(outcome),
 });
 
-const endReason = ({watch: watching}: HelmOutcome, late: readonly Stranger[], {redactor}: Session): string | null => {
-	if (late.length > 0) {
-		return redactor.text(late.map(({what}) => what).join(' '));
-	}
-
-	return watching?.skipped === true ? `the watch was skipped after ${watching.passed} s` : null;
-};
-
 /**
 Runs a plan of which Helm does the work: holds it to cluster and records, saves every record, reads the records once more, runs Helm, checks the result, and after an action on a lock watches the records for a minute.
 
@@ -75,13 +67,13 @@ export async function * executeHelm<P extends Plan>(session: Session, act: HelmA
 	const held = signal.aborted ? fail('interrupted', 'Interrupted before Helm was started. Nothing was run.') : await verify(session, plan, signal);
 	const begun = held.ok ? await writeJournal(session, plan, {step: 'run', result: 'started', reason: commandOf(plan)}) : held;
 	if (!begun.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: begun.problem.code});
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: begun.problem.code, details: problemDetails(begun.problem)});
 		return begun;
 	}
 
 	const ran = yield * run(session, act, prepared.value, {...able.value, signal});
 	if (!ran.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: ran.problem.code});
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: ran.problem.code, details: problemDetails(ran.problem)});
 		return ran;
 	}
 
@@ -95,19 +87,25 @@ export async function * executeHelm<P extends Plan>(session: Session, act: HelmA
 		const facts = judge.badEnd(checked).split('\n');
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
 		const problem = problemOf(checked, judge, interrupted);
-		await writeJournal(session, plan, {step: null, result: interrupted ? 'interrupted' : 'failed', reason: session.redactor.text(facts[0]!)});
+		await writeJournal(session, plan, {step: null, result: interrupted ? 'interrupted' : 'failed', reason: session.redactor.text(facts[0]!), details: problemDetails(problem)});
 		return {ok: false, problem};
 	}
 
 	yield {kind: 'partial', value: checked};
 	const alive = judge.alive(checked);
-	const watched = alive.length > 0 ? checked : yield * watch(session, checked, signal);
-	const late = [...alive, ...watched.strangers.slice(checked.strangers.length)];
-	const outcome: HelmOutcome<P> = {...watched, phase: 'done', facts: judge.goodEnd(watched)};
-	await writeJournal(session, plan, {step: null, result: late.length === 0 ? 'succeeded' : 'late write', reason: endReason(watched, late, session)});
-	if (late.length > 0) {
+	const {outcome: watched, late} = alive.length > 0 ? {outcome: checked, late: alive} : yield * watch(session, checked, signal);
+	const facts = judge.goodEnd(watched);
+	const problem = late.length === 0 ? null : lateWriteProblem(plan, judge.wasDone(plan), late);
+	const noted = await writeJournal(session, plan, {
+		step: null,
+		result: problem === null ? 'succeeded' : 'late write',
+		reason: summarizeWatch(watched, session),
+		details: problem === null ? facts : [...problemDetails(problem), ...facts],
+	});
+	const outcome: HelmOutcome<P> = {...watched, phase: 'done', facts: noted.ok ? facts : [...facts, `The outcome could not be added to the journal: ${noted.problem.message}`]};
+	if (problem !== null) {
 		yield {kind: 'partial', value: outcome};
-		return fail('action-failed', `${judge.wasDone(plan)}, but somebody else works on this release: ${late.map(({what}) => what).join(' ')} A client that was taken for dead is not.`, `Make sure that it has ended, then look at \`helm-triage triage ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`);
+		return {ok: false, problem};
 	}
 
 	return ok(outcome);

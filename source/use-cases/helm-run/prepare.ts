@@ -8,7 +8,7 @@ import {declare} from '../acting/declare.ts';
 import {holdToPlan} from '../acting/hold-to-plan.ts';
 import {saveRecords} from '../acting/save-records.ts';
 import {moved} from '../acting/verify.ts';
-import {writeJournal} from '../acting/write-journal.ts';
+import {problemDetails, writeJournal} from '../acting/write-journal.ts';
 import {loadHistory} from '../load-history.ts';
 import {inside} from '../progress.ts';
 import {seeBefore} from '../report/see-before.ts';
@@ -65,7 +65,7 @@ export async function * prepare<P extends Plan>(session: Session, act: HelmAct<P
 	yield {kind: 'partial', value: outcome};
 	const saved = yield * saveRecords(session, plan, {history, seen}, signal);
 	if (!saved.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: saved.problem.code});
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: saved.problem.code, details: problemDetails(saved.problem)});
 		return saved;
 	}
 

@@ -1,18 +1,43 @@
 import {lastRevision} from '../../core/ledger/believed.ts';
-import {isPending} from '../../core/ledger/status.ts';
 import type {History} from '../../core/ledger/types.ts';
 import {ownRunOf, type OwnRun} from '../../core/lock/own-run.ts';
-import {known, notAsked, type Known} from '../../core/problem/known.ts';
+import {isRollbackTo} from '../../core/plan/strangers.ts';
+import {known, type Known} from '../../core/problem/known.ts';
+import {actsOf, type Act} from '../../core/report/acts.ts';
+import {isMutation} from '../../core/report/report.ts';
 import type {Session} from '../../ports/session.ts';
 import {readOwnEntries} from '../read-own-entries.ts';
 
-/** Looks in this machine's journal for a run of ours that made the lock, and whether its Helm still runs. Nothing is asked where the last record is no lock. */
-export const readOwnRun = async ({files, place, helm, clock}: Pick<Session, 'files' | 'place' | 'helm' | 'clock'>, history: History): Promise<Known<OwnRun | null>> => {
+const maxOutcomeAgeMs = 24 * 60 * 60 * 1000;
+
+/** Whether the release has not been deployed again since the action. */
+const isLatestChange = ({action, about, result}: Act, history: History): boolean => {
 	const last = lastRevision(history);
-	if (last === null || !isPending(last.status)) {
-		return notAsked;
+	if (last === null || (action === 'uninstall' && result === 'succeeded')) {
+		return last === null || last.status === 'uninstalled';
 	}
 
-	const entries = await readOwnEntries({files, place}, history.release);
-	return entries.ok ? known(ownRunOf(entries.value, helm === null ? [] : await helm.running(), clock.now())) : {known: false, why: 'failed'};
+	const {from, to} = /^from (?<from>\d+)(?: to (?<to>\d+))?/v.exec(about ?? '')?.groups ?? {};
+	return last.revision === Number(from) || (last.revision === Number(from) + 1 && isRollbackTo(Number(to), last));
+};
+
+/** Looks in this machine's journal for a Helm run on the release that is still going, or that recently ended unattended. */
+export const readOwnRun = async (session: Session, history: History): Promise<Known<OwnRun | null>> => {
+	// Dry runs collect these facts too, and must not write to the journal.
+	const entries = await readOwnEntries({...session, readOnly: true}, history.release);
+	if (!entries.ok) {
+		return {known: false, why: 'failed'};
+	}
+
+	const now = session.clock.now();
+	const act = actsOf(entries.value).findLast(candidate => isMutation(candidate));
+	const recovered = act?.steps.find(({result}) => result === 'recovered');
+	if (act === undefined || act.result === null || recovered === undefined) {
+		return known(act === undefined ? null : ownRunOf(entries.value, await session.helm?.running() ?? [], now));
+	}
+
+	const {began, person, action, result, why} = act;
+	return known(now - Date.parse(recovered.time) < maxOutcomeAgeMs && isLatestChange(act, history)
+		? {started: Date.parse(began), seen: now, person, action, helm: null, outcome: {result, message: why ?? '', logFile: recovered.reason}}
+		: null);
 };

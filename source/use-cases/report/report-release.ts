@@ -11,7 +11,7 @@ import {
 	type Report,
 	type ReportedAct,
 } from '../../core/report/report.ts';
-import {readSeen, seenFile, seenOf} from '../../core/report/seen.ts';
+import {readSeen, seenFile, seenOf, type Seen} from '../../core/report/seen.ts';
 import {triage} from '../../core/runbook/triage.ts';
 import {utc} from '../../core/text/times.ts';
 import type {Session} from '../../ports/session.ts';
@@ -20,10 +20,18 @@ import {decodeSaved} from '../decode-saved.ts';
 import type {ReleaseQuery} from '../find-release.ts';
 import {doing, inside} from '../progress.ts';
 import {readOwnEntries} from '../read-own-entries.ts';
-import {readFacts} from '../triage-release.ts';
+import {nothingRecorded, readFacts} from '../triage-release.ts';
 
 /** Acts that a report tells whole, each with its backup; older ones are counted. */
 const newestActs = 10;
+
+/** The current state of a release that only the journal and backups still know. */
+const notInstalled: Omit<Seen, 'time'> = {
+	verdict: 'none',
+	findings: [],
+	recommended: null,
+	target: {revision: null, why: 'the release is not installed', passedOver: []},
+};
 
 /** What a backup knows of the time before its act; its secrets are learnt before anything of it leaves. */
 const readBefore = async (session: Session, history: History, {backupId}: Act): Promise<Pick<ReportedAct, 'seen' | 'before'>> => {
@@ -48,29 +56,33 @@ From the release as it is now, this machine's journal, and the backups that its 
 */
 export async function * reportRelease(session: Session, query: ReleaseQuery, signal: AbortSignal): Steps<Report> {
 	const read = yield * inside(readFacts(session, {...query, live: true}, signal));
-	if (!read.ok) {
+	if (!read.ok && read.problem.code !== 'not-found') {
 		return read;
 	}
 
-	const {facts, history} = read.value;
-	const judged = triage(facts);
+	const {history} = read.ok ? read.value : nothingRecorded(session, query);
 	const entries = await readOwnEntries(session, history.release);
 	if (!entries.ok) {
 		return entries;
 	}
 
 	const all = actsOf(entries.value).filter(act => isMutation(act));
+	if (!read.ok && all.length === 0) {
+		return read;
+	}
+
 	const acts: ReportedAct[] = [];
 	for (const act of all.slice(-newestActs)) {
 		yield doing('reading what was saved');
 		acts.push({...act, commands: commandsOf(act), ...await readBefore(session, history, act)});
 	}
 
-	if (signal.aborted || signal.aborted) {
+	if (signal.aborted) {
 		return fail('interrupted', 'The report was interrupted.');
 	}
 
-	const now = seenOf(judged, utc(session.clock.now()));
+	const time = utc(session.clock.now());
+	const now = read.ok ? seenOf(triage(read.value.facts), time) : {...notInstalled, time};
 	return ok({
 		release: history.release,
 		cluster: {context: session.place.context, server: session.place.server},
@@ -78,6 +90,6 @@ export async function * reportRelease(session: Session, query: ReleaseQuery, sig
 		older: all.length - acts.length,
 		now,
 		after: reportedRevisions(history),
-		left: leftToDo(now, facts.owners, acts),
+		left: leftToDo(now, read.ok ? read.value.facts.owners : [], acts),
 	});
 }

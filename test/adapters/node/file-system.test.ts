@@ -32,6 +32,9 @@ afterEach(async () => {
 	await rm(home, {recursive: true, force: true});
 });
 
+const writer = {host: os.hostname(), pid: process.pid};
+const stored = (written: JournalEntry) => ({format: 'helm-triage/journal/v1', ...written, ...writer});
+
 const entry: JournalEntry = {
 	time: '2026-11-02T03:14:09Z',
 	context: 'prod-eu',
@@ -77,7 +80,7 @@ describe('the journal', () => {
 		expect(await files.journal({...entry, result: 'ended'})).toEqual({ok: true, value: null});
 		const file = path.join(stateFolder({HOME: home}), 'journal.jsonl');
 		const lines = await linesOf(file);
-		expect(lines.slice(0, 2).map(line => JSON.parse(line) as unknown)).toEqual([entry, {...entry, result: 'ended'}]);
+		expect(lines.slice(0, 2).map(line => JSON.parse(line) as unknown)).toEqual([stored(entry), stored({...entry, result: 'ended'})]);
 		expect(lines.slice(2)).toEqual(['']);
 		expect(modeOf(file)).toBe('600');
 		expect(modeOf(path.dirname(file))).toBe('700');
@@ -97,7 +100,7 @@ describe('the journal', () => {
 		await writeFile(path.join(folder, 'journal.jsonl'), '{"time":"2026-', {mode: 0o644});
 		await files.journal(entry);
 		const lines = await linesOf(path.join(folder, 'journal.jsonl'));
-		expect(lines).toEqual(['{"time":"2026-', JSON.stringify(entry), '']);
+		expect(lines).toEqual(['{"time":"2026-', JSON.stringify(stored(entry)), '']);
 		expect(modeOf(path.join(folder, 'journal.jsonl'))).toBe('600');
 	});
 });
@@ -179,7 +182,7 @@ describe('what was written before', () => {
 		await files.journal(entry);
 		await writeFile(path.join(stateFolder({HOME: home}), 'journal.jsonl'), '{"time":"2026-\n{"a":1}\n[]\n\n', {flag: 'a'});
 		await files.journal({...entry, action: 'undo'});
-		expect(await files.readJournal()).toEqual({ok: true, value: {entries: [entry, {...entry, action: 'undo'}], unreadable: 3}});
+		expect(await files.readJournal()).toEqual({ok: true, value: {entries: [{...entry, ...writer}, {...entry, ...writer, action: 'undo'}], unreadable: 3}});
 	});
 
 	it('says why a journal cannot be read', async () => {

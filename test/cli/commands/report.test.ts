@@ -35,6 +35,7 @@ describe('report', () => {
 			'### What was seen before',
 			'### Decision',
 			'### What was run',
+			'### Outcome',
 			'### Records before',
 			'## Now',
 			'### Records now',
@@ -52,7 +53,7 @@ describe('report', () => {
 		const report = await json(['report', 'shop/web'], await unlocked());
 		expect(Object.keys(report)).toEqual(['format', 'release', 'cluster', 'acts', 'olderActs', 'now', 'after', 'left']);
 		const [act] = report['acts'] as ReadonlyArray<Readonly<Record<string, unknown>>>;
-		expect(Object.keys(act!)).toEqual(['began', 'ended', 'person', 'action', 'about', 'clientDead', 'digest', 'result', 'why', 'backup', 'commands', 'steps', 'seen', 'before']);
+		expect(Object.keys(act!)).toEqual(['began', 'ended', 'person', 'action', 'about', 'clientDead', 'digest', 'result', 'why', 'details', 'backup', 'commands', 'steps', 'seen', 'before']);
 		expect(report).toMatchObject({format: 'helm-triage/report/v1', acts: [{person: 'oidc:jo@example.test', action: 'unlock', seen: {target: {revision: 2, passedOver: []}}}], after: [{revision: 3, status: 'failed'}, {}, {}]});
 	});
 

@@ -90,7 +90,7 @@ describe('what was seen of the client', () => {
 	it('holds it where a pod that works on the release still runs', () => {
 		const running = signs({alive: 'pod ci/runner works on this release'});
 		expect(judgeLock(pending, input(old, running))).toMatchObject({verdict: 'held', reasons: expect.arrayContaining(['Pod ci/runner works on this release.']) as string[]});
-		expect(judgeLock(pending, input(old, {...running, clientDead: 'it hangs'}))?.verdict).toBe('stale');
+		expect(judgeLock(pending, input(old, {...running, clientDead: 'it hangs'}))?.verdict).toBe('held');
 	});
 
 	it('lifts the threshold where its pod was seen ended', () => {

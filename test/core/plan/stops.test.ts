@@ -133,9 +133,13 @@ describe('a lock', () => {
 		expect(plan.reasons[0]).toMatchObject({acknowledge: null, acknowledged: false});
 	});
 
+	it('blocks despite --client-dead while its client is seen alive', () => {
+		expect(stops(stuck, 2, {...held, clientDead: 'my ssh died'})).toEqual(['lock-not-stale']);
+	});
+
 	it('is lifted by a person\'s word alone, which the plan repeats', () => {
 		expect(stops(stuck, 2, {...held, acknowledge: ['lock-not-stale']})).toEqual(['lock-not-stale']);
-		const plan = planOf(stuck, 2, {...held, clientDead: 'the runner was evicted'});
+		const plan = planOf(stuck, 2, {lock: {...held.lock!, verdict: 'cannot-tell'}, clientDead: 'the runner was evicted'});
 		expect(plan.verdict).toBe('go');
 		expect(plan.notes.join('\n')).toContain('the runner was evicted');
 	});
@@ -287,8 +291,15 @@ describe('Helm', () => {
 		const plan = planOf(stuck, 2, {helm: null, helmProblem: {code: 'helm-missing', message: 'No Helm was found in PATH.', hint: null}});
 		expect(codesOf(plan)).toEqual(['helm-missing']);
 		expect(plan.steps[1]!.command).toEqual(['helm', 'rollback', 'web', '2', '--kube-context=kind', '--namespace=shop', '--history-max=0', '--wait', '--timeout=5m0s']);
-		expect(stops(stuck, 2, {helm: {...helm3, version: 'v3.17.3', minor: 17, supported: false}})).toEqual(['helm-unsupported']);
+		expect(stops(stuck, 2, {helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}})).toEqual(['helm-unsupported']);
 		expect(stops(stuck, 2, {helm: null, helmProblem: {code: 'helm-unsupported', message: 'helm named no version.', hint: null}})).toEqual(['helm-unsupported']);
+	});
+
+	it('can be acknowledged when it is old, but not when it is Helm 2 or has no version', () => {
+		const acknowledge = ['helm-unsupported'];
+		expect(planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}}).verdict).toBe('go');
+		expect(planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v2.17.0', major: 2, supported: false}}).verdict).toBe('stop');
+		expect(planOf(stuck, 2, {acknowledge, helm: null, helmProblem: {code: 'helm-unsupported', message: 'No version.', hint: null}}).verdict).toBe('stop');
 	});
 
 	it('is not looked for in files', () => {

@@ -47,6 +47,14 @@ const cases: Readonly<Record<string, Case>> = {
 	...liveCases,
 	...refusalCases,
 	...ledgerCases,
+	'unattended-action': {
+		fires: [[
+			'a rollback that failed after helm-triage was killed',
+			buildFacts(buildHistory({revision: 1}), {ownRun: {known: true, value: {started: 0, seen: 60_000, person: 'kim', action: 'rollback', helm: null, outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null}}}}),
+			{severity: 'warning', meaning: 'Helm failed: timeout'},
+		]],
+		quiet: [healthy],
+	},
 	'stale-upgrade-lock': {
 		fires: [
 			['an old pending upgrade', facts(...cutUpgrade), {

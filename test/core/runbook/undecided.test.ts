@@ -135,6 +135,12 @@ const cases: Readonly<Record<typeof situations[number], Case>> = {
 	'uninstalled-kept': {
 		decides: 'the status', there: of([{revision: 1, status: 'uninstalled'}]), away: unread([{revision: 1, status: 'uninstalled', labels: {status: null}}], [1]), settles: null,
 	},
+	'unattended-action': {
+		decides: 'the local journal',
+		there: of([{revision: 1}], {ownRun: known({started: 0, seen: 60_000, person: 'kim', action: 'rollback', helm: null, outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null}})}),
+		away: of([{revision: 1}], {ownRun: {known: false, why: 'failed'}}),
+		settles: null,
+	},
 	'hook-leftover': told(leftover),
 	'image-changed-alone': changed('image-changed-alone'),
 	'values-changed-alone': changed('values-changed-alone'),

@@ -31,7 +31,7 @@ export const journalText = async (entries: readonly JournalEntry[], output: Outp
 };
 
 /** The entries as data, oldest first as they were written. */
-export const journalJson = (entries: readonly JournalEntry[], output: Output): ShownJson => entries.map(({time, person, action, digest, step, result, reason}) => ({
+export const journalJson = (entries: readonly JournalEntry[], output: Output): ShownJson => entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
 	time: output.text(time),
 	person: person === null ? null : output.text(person),
 	action: output.text(action),
@@ -39,6 +39,7 @@ export const journalJson = (entries: readonly JournalEntry[], output: Output): S
 	step: step === null ? null : output.text(step),
 	result: output.text(result),
 	reason: reason === null ? null : output.text(reason),
+	details: details.map(detail => output.text(detail)),
 }));
 
 /** Joins what is not empty with an empty line between. */

@@ -46,6 +46,7 @@ const actJson = (act: ReportedAct, output: Output): ShownJson => {
 		digest: act.digest === null ? null : output.name(act.digest),
 		result: orNull(act.result),
 		why: orNull(act.why),
+		details: (act.details ?? []).map(detail => output.text(detail)),
 		backup: act.backupId === null ? null : output.command(act.backupId),
 		commands: act.commands.map(output.command),
 		steps: act.steps.map(({time, step, result, reason}) => ({

@@ -60,7 +60,7 @@ const stepLine = ({time: at, step, result, reason}: ReportedAct['steps'][number]
 };
 
 const actText = (act: ReportedAct, output: Output): readonly Shown[] => {
-	const {began, ended, person, action, digest, why, backupId, commands, steps, seen, before} = act;
+	const {began, ended, person, action, digest, why, details = [], backupId, commands, steps, seen, before} = act;
 	return [
 		shown`## ${time(began)}: ${inline(output.text(action))}, ${inline(output.line(actEnd(act)))}`,
 		bullets([
@@ -76,6 +76,7 @@ const actText = (act: ReportedAct, output: Output): readonly Shown[] => {
 		words('### What was run'),
 		...commands.length === 0 ? [] : [code(commands.map(output.command))],
 		steps.length === 0 ? words('No step was written down.') : bullets(steps.map(step => stepLine(step, output))),
+		...details.length === 0 ? [] : [words('### Outcome'), bullets(details.map(detail => inline(output.text(detail))))],
 		words('### Records before'),
 		before === null ? words('Not kept: there is no backup that could be read.') : revisionsTable(before, output),
 	];
@@ -99,7 +100,7 @@ export const reportMarkdown = ({release, cluster, acts, older, now, after, left}
 	...older === 0 ? [] : [shown`${older} older acts are left out; \`helm-triage history\` lists them.`],
 	...acts.flatMap(act => actText(act, output)),
 	words('## Now'),
-	findingsText(now, output),
+	after.length === 0 && now.findings.length === 0 ? words('The release is not installed.') : findingsText(now, output),
 	...now.findings.length === 0 ? [] : targetText(now, output),
 	words('### Records now'),
 	revisionsTable(after, output),

@@ -9,9 +9,9 @@ const lockWords = {
 	'cannot-tell': 'whether somebody still works on it cannot be told',
 } as const;
 
-/** Rolling back under a client that still works leaves two deployed revisions; both commands end well (seen on both majors). Only a person's word that the client is dead lifts it. */
+/** Rolling back under a client that still works leaves two deployed revisions; both commands end well (seen on both majors). A lock that is still held despite `--client-dead` has a client that was seen alive. */
 export const lockNotStale = ({lock, clientDead}: Pick<RollbackFacts, 'lock' | 'clientDead'>): readonly Stop[] => {
-	if (lock === null || lock.verdict === 'none' || lock.verdict === 'stale' || clientDead !== null) {
+	if (lock === null || lock.verdict === 'none' || lock.verdict === 'stale' || (clientDead !== null && lock.verdict !== 'held')) {
 		return [];
 	}
 
@@ -77,8 +77,12 @@ export const helmUnfit = ({helm, helmProblem, world}: Pick<RollbackFacts, 'helm'
 
 	if (helm === null) {
 		const code = helmProblem?.code === 'helm-unsupported' ? 'helm-unsupported' : 'helm-missing';
-		return [{code, message: `${helmProblem?.message ?? 'No Helm was found.'} The command can only be shown.${helmProblem?.hint === undefined || helmProblem.hint === null ? '' : ` ${helmProblem.hint}`}`, object: null}];
+		return [{code, message: `${helmProblem?.message ?? 'No Helm was found.'} The command can only be shown.${helmProblem?.hint === undefined || helmProblem.hint === null ? '' : ` ${helmProblem.hint}`}`, object: null, isFatal: true}];
 	}
 
-	return helm.supported ? [] : [{code: 'helm-unsupported', message: `This is Helm ${helm.version}; helm-triage runs 3.18 and newer, and 4.1 and newer. The command can only be shown.`, object: helm.path}];
+	// Helm 2 talks to Tiller and cannot read these release records at all.
+	const isFatal = helm.major < 3;
+	const message = `This is Helm ${helm.version}. helm-triage supports Helm 3.14 or newer and Helm 4, so the plan may not match what this version does. `
+		+ `Choose another Helm with --helm PATH${isFatal ? '' : ', or continue with --acknowledge helm-unsupported'}.`;
+	return helm.supported ? [] : [{code: 'helm-unsupported', message, object: helm.path, isFatal}];
 };

@@ -114,6 +114,7 @@ export const acknowledgeable: ReadonlySet<StopCode> = new Set<StopCode>([
 	'namespace-leaving',
 	'helm3-drops-apply-method',
 	'helm-drops-sequence',
+	'helm-unsupported',
 	'live-is-another',
 	'only-copy',
 	'log-unread',
@@ -128,13 +129,19 @@ export const acknowledgeable: ReadonlySet<StopCode> = new Set<StopCode>([
 ]);
 
 /** One thing that speaks against the rollback, before anybody acknowledged it. */
-export type Stop = {readonly code: StopCode; readonly message: string; readonly object: string | null};
+export type Stop = {
+	readonly code: StopCode;
+	readonly message: string;
+	readonly object: string | null;
+	/** Set when this occurrence cannot be acknowledged, although its code usually can. */
+	readonly isFatal?: boolean;
+};
 
 /** Looks at the facts for stops of one kind. */
 export type FindStops = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => readonly Stop[];
 
 /** A stop as the plan carries it, with what the person acknowledged. */
-export const toReason = (stop: Stop, acknowledged: readonly string[]): StopReason => {
-	const acknowledge = acknowledgeable.has(stop.code) ? stop.code : null;
+export const toReason = ({isFatal = false, ...stop}: Stop, acknowledged: readonly string[]): StopReason => {
+	const acknowledge = !isFatal && acknowledgeable.has(stop.code) ? stop.code : null;
 	return {...stop, acknowledge, acknowledged: acknowledge !== null && acknowledged.includes(acknowledge)};
 };

@@ -7,6 +7,7 @@ import {isList, isMapping, type Mapping} from '../../record/json-kinds.ts';
 import {parseJson} from '../../record/parse-json.ts';
 import type {JsonValue} from '../../record/types.ts';
 import {
+	backupFormat,
 	objectFile,
 	objectFolder,
 	planFile,
@@ -76,7 +77,13 @@ export const isRecordFile = ({name}: {readonly name: string}): boolean => !name.
 Reads a backup from its files. Problem `input-unreadable`: one that an older helm-triage made without its plan, or files that somebody has changed.
 */
 export const readSaved = (id: string, files: ReadonlyArray<{readonly name: string; readonly content: string}>): Result<Backup> => {
-	const plan = planIn(parseJson(files.find(({name}) => name === planFile)?.content ?? ''));
+	const stored = parseJson(files.find(({name}) => name === planFile)?.content ?? '');
+	const format = isMapping(stored) ? stored['format'] : undefined;
+	if (format !== undefined && format !== backupFormat) {
+		return fail('input-unreadable', `The backup ${id} has format ${JSON.stringify(format)}, but this version reads ${backupFormat}.`, 'Upgrade helm-triage to restore it.');
+	}
+
+	const plan = planIn(stored);
 	if (plan === null) {
 		return fail('input-unreadable', `The backup ${id} does not say what it was made for: its ${planFile} is missing or no longer whole.`, 'Its records can still be looked at with `helm-triage decode`, and put back with kubectl.');
 	}

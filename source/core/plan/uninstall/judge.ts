@@ -103,14 +103,14 @@ const goneWords = (gone: number, going: number): string => {
 };
 
 const goodEnd: HelmJudge<UninstallPlan>['goodEnd'] = outcome => {
-	const {plan, left, strangers} = outcome;
+	const {plan, after, left, strangers} = outcome;
 	const going = plan.objects.filter(({change}) => change === 'delete').length;
 	const still = left ?? [];
 	const gone = going - still.length;
 	return [
 		plan.keepHistory
 			? `${capitalised(words(plan.from))} is uninstalled, and the records are kept.`
-			: `Helm reads no record of ${plan.release.name} now.`,
+			: (after === null || lastRevision(after) === null ? `Helm reads no record of ${plan.release.name} now.` : `${plan.release.name} was uninstalled.`),
 		...going === 0 ? [] : [still.length === 0 ? `${going === 1 ? 'The object is' : `All ${going} objects are`} gone.` : goneWords(gone, going)],
 		...leftLines(still),
 		...still.length === 0 ? [] : ['Helm will not try again; what handles the finalizer ends the deletion.'],

@@ -56,12 +56,13 @@ const meaningOf = ({left, seen}: Work): string => {
 const finding = (facts: Facts, work: Work): Finding => {
 	const {revision, left, seen} = work;
 	const isUninstall = revision.status === 'uninstalling';
+	const run = facts.ownRun.known ? facts.ownRun.value : null;
 	return {
 		row: 'operation-in-progress',
 		severity: 'info',
-		confidence: seen === 'moves' && signsOf(facts).moved?.byHelm === true ? 'certain' : 'likely',
-		title: titleOf(facts, work),
-		meaning: meaningOf(work),
+		confidence: run?.helm || signsOf(facts).moved?.byHelm === true ? 'certain' : 'likely',
+		title: run?.helm ? `The ${run.action} is still running as local Helm process ${run.helm.pid}.` : titleOf(facts, work),
+		meaning: run?.helm ? 'Wait for that process to exit, then run triage again to see its outcome.' : meaningOf(work),
 		evidence: [
 			statusFor(revision, facts),
 			inRecord(revision, `counts as cut off from ${span(staleThreshold(facts.staleAfter, effectiveTimeout(facts.history, lockTimeout(facts.policies, facts.history)).seconds), 'sentence')} on`),
@@ -92,7 +93,7 @@ const judge = (facts: Facts): Finding | null => {
 			revision: last,
 			since: millisecondsOf(facts.lock.since),
 			left: secondsToStale(facts.lock, {...facts, signs, policyTimeout: lockTimeout(facts.policies, facts.history)}, facts.history) ?? 0,
-			seen: signs.moved === null ? (signs.alive === null || facts.clientDead !== null ? null : 'runs') : 'moves',
+			seen: signs.moved === null ? (signs.alive === null ? null : 'runs') : 'moves',
 		});
 	}
 
@@ -113,7 +114,7 @@ export const operationInProgress: Row = {
 	title: 'An operation may be running',
 	severity: 'info',
 	words: {
-		meaning: 'The newest record is pending or uninstalling, and younger than the larger of --stale-after and three times Helm\'s timeout; or something of it moved while it was watched, Helm wrote to it within the last timeout, or a pod that works on it still runs. A client may well be at work on it.',
+		meaning: 'The newest record is pending or uninstalling, and younger than the larger of --stale-after and three times Helm\'s timeout; or something of it moved while it was watched, Helm wrote to it within the last timeout, or a pod or local Helm process that works on it still runs. A client may well be at work on it.',
 		impact: 'Helm refuses a second upgrade meanwhile. That is the lock doing its work.',
 		evidence: 'The age of the record by the server\'s clock; Helm\'s newest write; what moves while it is watched (--watch-for 20s); the pod, CI job, controller or colleague that started it; its hook Jobs.',
 		safe: 'Wait until it ends or counts as cut off. Ask the one who started it. Whoever knows that the client is dead says so with --client-dead REASON.',

@@ -52,7 +52,7 @@ const judge = (facts: Facts): Finding | null => {
 
 	const since = lastChange(last.record.object);
 	const overdue = facts.clientDead === null ? isOverdue(since, facts) : true;
-	if (overdue === false) {
+	if (overdue === false || facts.lock?.verdict === 'held') {
 		return null;
 	}
 
