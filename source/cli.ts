@@ -8,7 +8,8 @@ if (major < 20 || (major === 20 && minor < 18)) {
 	process.stderr.write(`helm-triage needs Node 20.18 or newer; this is Node ${process.versions.node}. Install a newer Node and start it again.\n`);
 	process.exitCode = 2;
 } else {
-	if (!('withResolvers' in Promise)) {
+	// The newest built-in that we use, `tls.getCACertificates`, came with Node 22.15 and 23.10.
+	if (major < 22 || (major < 24 && minor < 15)) {
 		await import('./polyfills.ts');
 	}
 

@@ -30,6 +30,7 @@ beforeAll(async () => {
 		platform: 'node',
 		target: 'node22.19',
 		minify: true,
+		external: ['execa'],
 		outfile,
 		metafile: true,
 		logLevel: 'silent',
