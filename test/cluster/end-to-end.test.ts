@@ -82,9 +82,9 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 
 		await waitFor('Password:');
 		await press('sesame', 'Enter');
-		await waitFor(/web.*pending-upgrade/v);
+		await waitFor(/pending-upgrade.*web/v);
 		await press('Enter');
-		await waitFor('Roll back to');
+		await waitFor(/2 History.*Roll back to/sv);
 		await press('Enter');
 		await waitFor('GO');
 		await press('r');
@@ -93,8 +93,6 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 		await waitFor('Helm has ended');
 		await press('S');
 		await waitFor('Rolled web back');
-		await press('q');
-		await waitFor('exit code 0');
 
 		await trial.helm(major, ['upgrade', 'web', chart('web'), '--set=mode=yellow', '--wait', '--timeout=60s']);
 		expect(await helmHistory(trial, major, 'web')).toMatchObject([

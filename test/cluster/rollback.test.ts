@@ -13,7 +13,6 @@ import {killedUpgrade} from './incidents/locks.ts';
 
 const bundle = built();
 
-// The command line watches for a minute what it rolled back: both majors do it at once.
 describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was killed', major => {
 	let trial: Trial;
 
@@ -95,7 +94,7 @@ describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was kill
 		expect(unconfirmed.code).toBe(2);
 		expect(await recordStatus(trial, 'command', 3)).toBe('');
 
-		const done = await run('rollback', 'command', '1', dead, '--confirm=command', `--digest=${plan.digest}`);
+		const done = await run('rollback', 'command', '1', dead, '--watch-for=2s', '--confirm=command', `--digest=${plan.digest}`);
 		expect(done.code, done.stderr).toBe(0);
 		expect(await recordStatus(trial, 'command', 3)).toBe('deployed');
 

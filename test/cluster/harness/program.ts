@@ -15,13 +15,11 @@ export type Program = {
 	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<Ended>;
 	/** Only shows a plan. */
 	readonly plan: (arguments_: readonly string[]) => Promise<PrintedPlan>;
-	/** Runs the plan as it was shown, and skips the watch of the records by an interruption, as Ctrl-C does. */
+	/** Runs the plan as it was shown, without watching the records afterwards. */
 	readonly act: (arguments_: readonly string[], digest: string, options?: ProcessOptions) => Promise<Ended>;
 	/** The ids of the backups, the newest first. */
 	readonly backups: () => Promise<readonly string[]>;
 };
-
-const watchWords = 'They are watched for';
 
 /** The built program on a trial's cluster, namespace and home folder. */
 export const programOn = (bundle: Built, trial: Trial, major: Major, release: string): Program => {
@@ -41,18 +39,7 @@ export const programOn = (bundle: Built, trial: Trial, major: Major, release: st
 			expect(ended.code).toBe(plan.verdict === 'go' ? 0 : 3);
 			return plan;
 		},
-		act: async (arguments_, digest, options = {}) => run([...arguments_, `--confirm=${release}`, `--digest=${digest}`], {
-			...options,
-			onStart(child) {
-				let said = '';
-				child.stderr.on('data', (text: string) => {
-					said += text;
-					if (said.includes(watchWords)) {
-						child.kill('SIGINT');
-					}
-				});
-			},
-		}),
+		act: async (arguments_, digest, options = {}) => run([...arguments_, `--confirm=${release}`, `--digest=${digest}`, '--watch-for=0'], options),
 		async backups() {
 			const {stdout} = await run(['undo', '-o', 'json']);
 			const {backups} = JSON.parse(stdout) as {backups: ReadonlyArray<{id: string}>};
