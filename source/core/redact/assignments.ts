@@ -1,9 +1,10 @@
 import {isCovered, valueAt, type About} from './assigned-value.ts';
 import {isHidden} from './hide-value.ts';
 import {isValue} from './is-value.ts';
+import {keptField} from './kept-names.ts';
 import {secretNames, type Name} from './names-in-text.ts';
 import type {Span} from './spans.ts';
-import {startsLine, valueStart, type ValueStart} from './value-start.ts';
+import {endOf, startsLine, valueStart, type ValueStart} from './value-start.ts';
 
 const listItem = /[,\[]\s{0,40}\\{0,7}["'`]([^"'\\\]`]{1,4000})\\{0,7}["'`]/vy;
 
@@ -38,9 +39,15 @@ const aboutOf = (text: string, name: Name, {at, isSure, isTag}: ValueStart): Abo
 const isNamedList = (text: string, name: Name, at: number): boolean => /^\[\s{0,40}(?:\\{0,7}["'`]|\])/v.test(text.slice(at, at + 50))
 	&& (name.found === 'secret' || name.found === 'ambiguous' || /s$/iv.test(text.slice(name.start, name.end)));
 
+const commandSubstitution = /\\{0,7}"?(?:\$\( ?(?:<|[\-.\/0-9_a-z]{2,40} )[^\n]{1,300}\)|`cat [^\n`]{1,300}`)/vy;
+const printedLiteral = /\\{0,7}"?\$\( ?(?:echo|printf) (?!(?:-n |["']?%s["']? )?\\{0,7}"?\$)/vy;
+
+/** Shell code that fetches a secret, such as `"$(< "$FILE")"`. `$(echo "literal")` contains the secret instead. */
+const isCommandSubstitution = (text: string, at: number): boolean => endOf(commandSubstitution, text, at) !== -1 && endOf(printedLiteral, text, at) === -1;
+
 const spansOfName = (text: string, name: Name, isKept: (name: string) => boolean): Span[] => {
 	const found = valueStart(text, name);
-	if (found.at === -1) {
+	if (found.at === -1 || isCommandSubstitution(text, found.at)) {
 		return [];
 	}
 
@@ -54,7 +61,7 @@ const spansOfName = (text: string, name: Name, isKept: (name: string) => boolean
 	}
 
 	const secret = text.slice(value.start, value.end);
-	return isHidden(name.found, secret, isKept) ? [{start: value.start, end: value.end, secret}] : [];
+	return isHidden(name.found, secret, isKept) && !isKept(keptField(text.slice(name.start, name.end), secret)) ? [{start: value.start, end: value.end, secret}] : [];
 };
 
 /** Where a text gives a value to a name that says it is secret. The time grows with the text: each place is looked at once, within a bounded distance. */

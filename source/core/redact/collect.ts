@@ -1,7 +1,9 @@
 import {secretsInSecret, secretsInText} from './inner-secrets.ts';
+import {keptField} from './kept-names.ts';
 import {pathInObject, root, type Place} from './place.ts';
+import {nameClass} from './secret-names.ts';
 import type {Tree} from './tree.ts';
-import {judge} from './verdict.ts';
+import {isPortField, isSecretKeyName, judge} from './verdict.ts';
 import {leaves} from './walk.ts';
 import {wordList} from './word-list.ts';
 
@@ -31,15 +33,24 @@ const isName = (place: Place): boolean => {
 const isNoWord = (value: string): boolean => !/^\p{Letter}{1,15}$/v.test(value);
 
 /** Collects what a document teaches. */
-export function collect(tree: Tree, path: readonly string[] = []): Lesson {
+export function collect(tree: Tree, isKept: (name: string) => boolean): Lesson {
 	const secrets: string[] = [];
 	const names: string[] = [];
-	for (const [leaf, place] of leaves(tree, root(path))) {
+	for (const [leaf, place] of leaves(tree, root())) {
 		if (isName(place)) {
 			names.push(leaf.text);
 		}
 
-		const verdict = judge(leaf, place, () => false);
+		// The UI redacts each line again on its own, without the structure that shows these to be harmless.
+		const key = place.path.at(-1) ?? '';
+		if (isSecretKeyName(leaf.text, place)) {
+			names.push(keptField('key', leaf.text));
+		} else if (isPortField(leaf.text, place) && nameClass(key) !== 'none') {
+			names.push(keptField(key, leaf.text));
+		}
+
+		// A secret that equals a resource name is still collected; a known Secret key name is not.
+		const verdict = judge(leaf, place, name => name === keptField('key', leaf.text) && isKept(name));
 		if (verdict.act === 'hide') {
 			secrets.push(...[verdict.secret].filter(secret => verdict.why === 'data' || isNoWord(secret)), ...secretsInSecret(verdict.secret).filter(isNoWord));
 		} else if (verdict.act === 'text') {

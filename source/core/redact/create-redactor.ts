@@ -13,10 +13,13 @@ import {createKeptNames} from './kept-names.ts';
 import {createKnownValues} from './known-values.ts';
 import {fingerprintPattern} from './plain-values.ts';
 import type {Redactor, RedactorUpdate} from './redactor.ts';
+import {findSecretOnlyValues} from './secret-only-values.ts';
 import {readYaml} from './yaml-tree.ts';
 
 /** By what a text is known that was met before; revisions of a release are mostly alike. */
 const digestOf = (text: string): string => createHash('sha1').update(text).digest('base64');
+
+const valueAtPath = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
 
 /**
 Makes the redactor of one session.
@@ -63,7 +66,14 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		recordUpdate(['harmless', text], vouched.size !== vouched.add(text).size);
 	};
 
-	const inner = createInner({known, kept, isVouched: text => vouched.has(text), vouch}, fingerprint);
+	/** Values that are rendered only into Secrets, as entries of `valueAtPath`. */
+	const secretOnly = new Set<string>();
+	const isSecretOnly = (path: readonly string[], text: string): boolean => secretOnly.size > 0 && secretOnly.has(valueAtPath(path, text));
+	const addSecretOnly = (entry: string): void => {
+		recordUpdate(['secretOnly', entry], secretOnly.size !== secretOnly.add(entry).size);
+	};
+
+	const inner = createInner({known, kept, isSecretOnly, isVouched: text => vouched.has(text), vouch}, fingerprint);
 
 	const keep = (name: string): void => {
 		recordUpdate(['name', name], kept.add(name));
@@ -93,7 +103,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 	function learnDocument(document: string): void {
 		const {documents: trees} = readYaml(document);
 		for (const tree of trees) {
-			take(collect(tree));
+			take(collect(tree, kept.has));
 		}
 	}
 
@@ -115,7 +125,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 			return;
 		}
 
-		take(collect(treeOfJson(value)));
+		take(collect(treeOfJson(value), kept.has));
 		if (part !== null) {
 			met.add(part);
 		}
@@ -136,6 +146,12 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 
 		learnJson(release.config);
 		learnJson(release.chartValues);
+		for (const {path, text, isDistinctive} of findSecretOnlyValues(release)) {
+			addSecretOnly(valueAtPath(path, text));
+			if (isDistinctive) {
+				remember(text);
+			}
+		}
 	}
 
 	function yamlOf(text: string): string {
@@ -176,7 +192,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 			key: getKey,
 			take: () => unsynced.splice(0),
 			apply(updates) {
-				const handlers = {secret: remember, name: keep, harmless: vouch, fingerprint: fingerprints};
+				const handlers = {secret: remember, secretOnly: addSecretOnly, name: keep, harmless: vouch, fingerprint: fingerprints};
 				const {length} = unsynced;
 				for (const [kind, value] of updates) {
 					handlers[kind](value);

@@ -15,6 +15,8 @@ import {findInUrls} from './urls.ts';
 export type Knowledge = {
 	readonly known: KnownValues;
 	readonly kept: KeptNames;
+	/** Whether a chart rendered the value at this path of its values only into Secrets. */
+	readonly isSecretOnly: (path: readonly string[], text: string) => boolean;
 	/** Random-looking words whose place in a document says that they are names, ids or digests. */
 	readonly isVouched: (text: string) => boolean;
 	readonly vouch: (text: string) => void;

@@ -1,4 +1,5 @@
-import {fingerprintPattern, isKeyName, isNumber, isObjectName, isReference, isWordy} from './plain-values.ts';
+import {keptField} from './kept-names.ts';
+import {fingerprintPattern, isKeyName, isNumber, isObjectName, isPlainLink, isPort, isReference, isWordy} from './plain-values.ts';
 import type {NameClass} from './secret-names.ts';
 
 const fingerprints = new RegExp(fingerprintPattern.source, 'gv');
@@ -27,15 +28,15 @@ export const isHidden = (found: NameClass, value: string, isKept: (name: string)
 		}
 
 		case 'key-name': {
-			return !isKeyName(text) && !isKept(text);
+			return !isKeyName(text) && !isKept(text) && !isKept(keptField('key', text));
 		}
 
 		case 'weak': {
-			return !isNumber(text) && !isWordy(text.replaceAll(fingerprints, 'x')) && !isKept(text) && !isFile(text);
+			return !isNumber(text) && !isWordy(text.replaceAll(fingerprints, 'x')) && !isKept(text) && !isFile(text) && !isPlainLink(text);
 		}
 
 		case 'connection': {
-			return !/[\/:=]/v.test(text) && !isWordy(text);
+			return !/[\/:=]/v.test(text) && !isWordy(text) && !isPort(text);
 		}
 	}
 };

@@ -127,7 +127,9 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 		json(value, path) {
 			const replacements = new Map<number, string>();
 			for (const [leaf, place] of leaves(treeOfJson(value), root(path))) {
-				const change = changeOf(leaf, place, 0);
+				const change: Change = knowledge.isSecretOnly(place.path.slice(path.length), leaf.text)
+					? {change: 'cover', fingerprint: fingerprint(leaf.text)}
+					: changeOf(leaf, place, 0);
 				if (change.change !== 'none') {
 					replacements.set(leaf.id, change.change === 'cover' ? change.fingerprint : change.text);
 				}

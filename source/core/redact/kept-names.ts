@@ -7,6 +7,9 @@ export type KeptNames = {
 	readonly covers: (text: string, start: number, end: number) => boolean;
 };
 
+/** The entry for a value that stays readable only under this key, so that it cannot expose an equal password. */
+export const keptField = (key: string, value: string): string => `${key}=${value}`;
+
 /** What may belong to a name: a label of DNS, a DNS name, a reference to an image. */
 const alphabets = [/[\-0-9a-z]/iv, /[\w\-.]/iv, /[\w\-.\/:@]/iv] as const;
 

@@ -7,6 +7,8 @@ export type Place = {
 	readonly path: readonly string[];
 	/** The Kubernetes object that it belongs to, and the length of the path to that; null in other documents. */
 	readonly object: {readonly kind: string; readonly depth: number} | null;
+	/** The mapping that contains it; null for a list item or the document itself. */
+	readonly parent: MapTree | null;
 	/** For a `value`: the `name` beside it. */
 	readonly beside: string | null;
 	/** The flag before it in a list, whose value it may be. */
@@ -16,7 +18,7 @@ export type Place = {
 };
 
 /** The place of a whole document. */
-export const root = (path: readonly string[] = []): Place => ({path, object: null, beside: null, after: null, collected: false});
+export const root = (path: readonly string[] = []): Place => ({path, object: null, parent: null, beside: null, after: null, collected: false});
 
 /** The keys from the object down. */
 export const pathInObject = ({path, object}: Place): readonly string[] => path.slice(object?.depth ?? 0);
@@ -60,6 +62,7 @@ const nameIn = (tree: MapTree): string | null => {
 export const enterKey = (tree: MapTree, place: Place, key: string): Place => ({
 	path: [...place.path, key],
 	object: place.object,
+	parent: tree,
 	beside: valueKey.test(key) ? nameIn(tree) : null,
 	after: null,
 	collected: (place.collected || (place.object === null && isCollection(key))) && !isOpen(key),
@@ -68,6 +71,7 @@ export const enterKey = (tree: MapTree, place: Place, key: string): Place => ({
 /** The place of an item of a list, after another. */
 export const enterItem = (place: Place, before: Tree | undefined): Place => ({
 	...place,
+	parent: null,
 	beside: null,
 	after: before?.type === 'leaf' && before.text.startsWith('-') ? before.text : null,
 });

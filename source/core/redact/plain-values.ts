@@ -10,10 +10,15 @@ const switches: ReadonlySet<string> = new Set([
 	'', '-', '~', 'null', 'nil', 'none', 'undefined', 'true', 'false', 'yes', 'no', 'on', 'off', 'enabled', 'disabled', '<nil>', '<none>', '<unset>', 'auto', 'optional', 'required',
 ]);
 
+export const isSwitch = (value: string): boolean => switches.has(value.trim().toLowerCase());
+
 /** `$(NAME)`, `${NAME}`, `$NAME`; templates, jsonpaths; `<placeholder>`; formats; masks; the header of a YAML block. */
 const references: readonly RegExp[] = [
 	/^\$\([^\)]*\)$/v,
 	/^\$\{[\w\-.:]*\}$/v,
+	/^\$\d$/v,
+	/^\$\{\w+:?\?[^\}]*\}$/v,
+	/^\$\{\w+:?[\-=](?:\$[A-Z_][0-9A-Z_]*|\$\{\w+(?::-)?\})\}$/v,
 	/^\$[A-Z_][0-9A-Z_]*$/v,
 	/^\$[a-z]+(?:_[a-z]+)*$/v,
 	/^\{\{[^\}]*\}\}$/v,
@@ -37,7 +42,7 @@ const keyFile = /^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|jso
 /** Whether a value says where a secret is, or that there is none, and so is no secret itself. */
 export const isReference = (value: string): boolean => {
 	const text = value.trim();
-	return switches.has(text.toLowerCase()) || isCoverText(text)
+	return isSwitch(text) || isCoverText(text)
 		|| (text.length <= 300 && [...references, vaultReference, cloudSecret, path, keyFile].some(pattern => pattern.test(text)));
 };
 
@@ -59,3 +64,11 @@ export const isKeyName = (value: string): boolean => value.length <= 60 && /^[\w
 
 /** Whether a value is a number. */
 export const isNumber = (value: string): boolean => /^[+\-]?\d[\d,._]*$/v.test(value);
+
+export const isPort = (value: string): boolean => /^[1-9]\d{0,4}$/v.test(value) && Number(value) <= 65_535;
+
+/** An HTTP URL with no login and no query, whose path consists of ordinary words. */
+export const isPlainLink = (value: string): boolean => {
+	const match = /^https?:\/\/[\w\-.]+(?::\d+)?(?<path>\/[\w#\-.\/]*)?$/v.exec(value);
+	return match !== null && (match.groups?.['path'] ?? '').split(/[#\-.\/_]/v).every(word => /^(?:[A-Z]?[a-z]{1,15}\d?|\d{0,3})$/v.test(word));
+};

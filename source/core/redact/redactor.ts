@@ -2,7 +2,7 @@ import type {JsonValue, Release} from '../record/types.ts';
 import type {Shown} from '../text/shown.ts';
 
 /** One addition to a redactor's state. Applying the same updates under the same key gives an equivalent redactor. */
-export type RedactorUpdate = readonly [kind: 'secret' | 'name' | 'harmless' | 'fingerprint', value: string];
+export type RedactorUpdate = readonly [kind: 'secret' | 'secretOnly' | 'name' | 'harmless' | 'fingerprint', value: string];
 
 /** Keeps the redactors of two threads in sync. */
 export type RedactorSync = {

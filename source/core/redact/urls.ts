@@ -1,4 +1,4 @@
-import {isReference} from './plain-values.ts';
+import {isPlainLink, isReference} from './plain-values.ts';
 import {looksRandom} from './random.ts';
 import type {Span} from './spans.ts';
 
@@ -28,10 +28,13 @@ const isKeyAsUser = (user: string): boolean => (user.length >= 20 && (looksRando
 
 const hookUrl = /(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iv;
 
+/** A page about webhooks, as opposed to a webhook whose secret path happens to consist of words. */
+const isDocumentationLink = (rest: string): boolean => /(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/v.test(rest) && isPlainLink(`https://${rest}`);
+
 /** The secret path of a webhook: everything after the last part that is a plain word. */
 const hookSpan = (rest: string, start: number): Span | null => {
 	const path = rest.indexOf('/');
-	if (path === -1 || !hookUrl.test(rest)) {
+	if (path === -1 || !hookUrl.test(rest) || isDocumentationLink(rest)) {
 		return null;
 	}
 

@@ -1,10 +1,10 @@
 import {textOfBase64} from './base64.ts';
 import {isHidden} from './hide-value.ts';
 import {pathInObject, type Place} from './place.ts';
-import {isCoverText, isReference} from './plain-values.ts';
+import {isCoverText, isObjectName, isPort, isReference, isWordy} from './plain-values.ts';
 import {harmlessName} from './random-tokens.ts';
 import {nameClass, wordsOf, type NameClass} from './secret-names.ts';
-import type {Leaf} from './tree.ts';
+import {leafAt, type Leaf} from './tree.ts';
 import {wordList} from './word-list.ts';
 
 /**
@@ -86,6 +86,33 @@ const classAt = ({path, beside, after, collected}: Place): NameClass => {
 /** Annotations name Secrets by `auth-secret: name`. */
 const isAnnotatedReference = ({text, path, key}: Case): boolean => path.includes('annotations') && /secrets?$/v.test(key) && /^[\w\-.\/]+$/v.test(text) && !/\d{4}/v.test(text);
 
+/** A port number under a key such as `smtpPort`, or in a mapping such as `containerPorts`. */
+export const isPortField = (text: string, {path, beside}: Place): boolean => isPort(text)
+	&& [...path.slice(-2), beside ?? ''].some(key => /^ports?$/v.test(wordsOf(key).at(-1) ?? ''));
+
+const isReadableName = (text: string): boolean => /^(?:[\-.0-9_a-z]+|[0-9A-Z_]+)$/v.test(text) && isWordy(text);
+
+/** The name of a key in a Secret, recognized by the Secret reference around it. */
+export const isSecretKeyName = (text: string, {path, parent}: Place): boolean => {
+	const key = path.at(-1) ?? '';
+	const above = path.at(-2) ?? '';
+	if (key === 'key') {
+		return above === 'secretKeyRef';
+	}
+
+	// Next to an access key, `secretKey` is the other half of an S3 credential.
+	if (parent === null || nameClass(key) !== 'key-name' || !isReadableName(text) || parent.entries.some(([name]) => /^access.?key(?:.?id)?$/iv.test(name))) {
+		return false;
+	}
+
+	return key.startsWith('existing') || /^(?:existing\w*Secret|secretKeys|\w*[Ss]ecretRef)$/v.test(above) || isObjectName(leafAt(parent, 'secretName') ?? '');
+};
+
+/** An item of a list such as `secrets: [etcd-client-cert]`, which charts use for Secrets to mount. */
+const isListedSecretName = ({text, key, place}: Case): boolean => place.parent === null && wordsOf(key).at(-1) === 'secrets' && isObjectName(text) && isWordy(text);
+
+const portOrName: Rule = about => isPortField(about.text, about.place) || isSecretKeyName(about.text, about.place) || isListedSecretName(about) ? sure : null;
+
 const named: Rule = about => {
 	const {text, place, isKept} = about;
 	const isFlag = place.after !== null && /^--?[a-z][\w\-]*(?:[=].*)?$/isv.test(text);
@@ -104,7 +131,7 @@ const identifier: Rule = ({text, key, place}) => {
 };
 
 /** The first rule that knows decides. */
-const rules: readonly Rule[] = [nothing, secretContent, constant, identity, label, image, digest, named, number, identifier];
+const rules: readonly Rule[] = [nothing, secretContent, constant, identity, label, image, digest, portOrName, named, number, identifier];
 
 /** Judges one value by its place. `isKept` knows the names of objects. */
 export const judge = ({text, kind}: Leaf, place: Place, isKept: (name: string) => boolean): Verdict => {
