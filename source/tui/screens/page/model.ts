@@ -1,3 +1,4 @@
+import type {RuleId} from '../../../core/explain/rule-id.ts';
 import {rows} from '../../../core/runbook/rows.ts';
 import {noteLines, type TeamNote} from '../../../core/runbook/team-note.ts';
 import {bind, type Binding, moving} from '../../keys/binding.ts';
@@ -10,10 +11,10 @@ import {emptyPane, type PaneModel, type PaneRoom, readOn, search, selectPane, ty
 const section = (title: string, ...texts: readonly string[]): readonly Toned[] => [toned(''), toned(title, 'strong'), ...texts.map(text => toned(text))];
 
 /** The title of a row's page. */
-const pageTitle = (id: string): string => rows.find(row => row.id === id)?.title ?? id;
+const pageTitle = (id: RuleId): string => rows.find(row => row.id === id)?.title ?? id;
 
 /** A page of the runbook, line by line. */
-const pageText = (id: string, note: TeamNote | null): readonly Toned[] => {
+const pageText = (id: RuleId, note: TeamNote | null): readonly Toned[] => {
 	const row = rows.find(candidate => candidate.id === id);
 	if (row === undefined) {
 		return [toned(`The runbook has no row ${id}.`, 'attention')];
@@ -33,10 +34,10 @@ const pageText = (id: string, note: TeamNote | null): readonly Toned[] => {
 };
 
 /** A page of the runbook. */
-type PageState = {readonly kind: 'page'; readonly row: string; readonly note: TeamNote | null; readonly pane: TextPane};
+type PageState = {readonly kind: 'page'; readonly row: RuleId; readonly note: TeamNote | null; readonly pane: TextPane};
 
 /** Opens the page of a row, with what the team has to say on it. */
-const initialPage = (row: string, note: TeamNote | null): PageState => ({kind: 'page', row, note, pane: withText({...emptyPane, wrap: true}, pageText(row, note).map(({text}) => text).join('\n'))});
+const initialPage = (row: RuleId, note: TeamNote | null): PageState => ({kind: 'page', row, note, pane: withText({...emptyPane, wrap: true}, pageText(row, note).map(({text}) => text).join('\n'))});
 
 /** Columns beyond which prose is hard to read. */
 const readable = 120;
