@@ -1,7 +1,7 @@
+import {isDeepStrictEqual} from 'node:util';
 import type {ShownModel} from './components/shown-model.ts';
 import {type FrameSource, selectFrame} from './root/select.ts';
 import type {RootState} from './root/state.ts';
-import {same} from './same.ts';
 import type {Show} from './show.ts';
 import type {Size} from './state/size.ts';
 
@@ -21,7 +21,7 @@ export const createFrames = (state: () => RootState, show: Show): (() => ShownFr
 		if (last === null || current !== seen) {
 			seen = current;
 			const next: ShownFrame = {frame: show.model(selectFrame(current)), size: current.size};
-			last = last !== null && same(last, next) ? last : next;
+			last = last !== null && isDeepStrictEqual(last, next) ? last : next;
 		}
 
 		return last;
