@@ -1,11 +1,12 @@
 import type {Config} from '../core/config/types.ts';
-import type {ExitCode, Result} from '../core/problem/problem.ts';
+import {ok, type ExitCode, type Result} from '../core/problem/problem.ts';
 import type {Shown} from '../core/text/shown.ts';
 import type {Session} from '../ports/session.ts';
 import type {SessionOptions} from '../ports/session-options.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
 import {reportBug} from './bug.ts';
 import type {Command, Context} from './command.ts';
+import {withInputNotes} from './input-notes.ts';
 import type {Host, StopReason} from './output/host.ts';
 import type {Output} from './output/output.ts';
 import {parseFlags} from './parse/parse-flags.ts';
@@ -56,7 +57,7 @@ export const call = async (command: Command, tokens: readonly string[], {host, w
 	const forget = host.onCrash(error => reportBug(error, host, output));
 
 	try {
-		const code = await command.run(context({words, flags, format, options: options.value}, {host, worlds, output: writer}, stopper.signal));
+		const code = await command.run(context(command, {words, flags, format, options: options.value}, {host, worlds, output: writer}, stopper.signal));
 		// A reader that went away, as `head` does, has all that it wanted.
 		return stopped === 'closed' ? 0 : code;
 	} finally {
@@ -78,7 +79,7 @@ const withYaml = async (output: Output): Promise<Output> => {
 
 type Call = Pick<Context, 'words' | 'flags' | 'format' | 'options'>;
 
-const context = ({words, flags, format, options}: Call, {host, worlds, output}: Run, signal: AbortSignal): Context => ({
+const context = (command: Command, {words, flags, format, options}: Call, {host, worlds, output}: Run, signal: AbortSignal): Context => ({
 	words,
 	flags,
 	format,
@@ -86,11 +87,12 @@ const context = ({words, flags, format, options}: Call, {host, worlds, output}: 
 	async open() {
 		const session = await worlds.compose(options);
 
-		if (session.ok) {
-			output.redactWith(session.value.redactor);
+		if (!session.ok) {
+			return session;
 		}
 
-		return session;
+		output.redactWith(session.value.redactor);
+		return ok(withInputNotes(session.value, output, command.name !== 'list'));
 	},
 	async openLocal() {
 		const session = await worlds.composeLocal(options);

@@ -139,6 +139,18 @@ describe('show', () => {
 	});
 });
 
+describe('skipped files', () => {
+	const mixed = createFolder();
+	afterAll(mixed.remove);
+	mixed.file('api.yaml', stuckRelease());
+	mixed.file('todo.txt', 'Call the database team.\n');
+
+	it.each(['list', 'triage api', 'api'])('are reported once by `%s`', async line => {
+		const {stderr} = await runCli([...line.split(' '), '--from', mixed.folder]);
+		expect(stderr.match(/todo\.txt/gv)).toHaveLength(1);
+	});
+});
+
 describe('what is not there', () => {
 	it.each([
 		['lsit', 'There is no command "lsit".\n  Did you mean list?'],

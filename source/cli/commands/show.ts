@@ -5,9 +5,9 @@ import type {Command, Context} from '../command.ts';
 import {valued, yes} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
 import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {suggest} from '../../core/text/suggest.ts';
 import {expectWords} from '../parse/words.ts';
 import {journalReveal} from './show/journal-reveal.ts';
+import {parsePart} from './show/parse-part.ts';
 import {recover} from './show/recover.ts';
 import {printPart} from './show/print-part.ts';
 
@@ -63,48 +63,24 @@ const runShow = async (command: Command, context: Context): Promise<ExitCode> =>
 	return file === null ? showOne(asked.value, context) : recover(asked.value.release, file, {...context, format: format === 'yaml' ? 'json' : format});
 };
 
-/** The parts that somebody may feed to another tool. */
-const appliable: ReadonlySet<Part> = new Set(['values', 'manifest', 'hooks', 'record']);
-
 /** Everything that can be refused before anything is read. */
 const readLine = (command: Command, context: Context): Result<Asked> => {
-	const {words, flags, output, format} = context;
+	const {words, flags} = context;
 	const named = expectWords(words, 2, 2, command);
 
 	if (!named.ok) {
 		return named;
 	}
 
-	const wanted = named.value[1]!;
-	const part = parts.find(candidate => candidate === wanted);
-
-	if (part === undefined) {
-		const meant = suggest(wanted, parts);
-		return fail('usage', `A record has no part "${wanted}".`, meant === null ? `Its parts are ${parts.join(', ')}.` : `Did you mean ${meant}?`);
+	const parsed = parsePart(named.value[1]!, context, !flags.given('recover') && !flags.yes('overwrite'));
+	if (!parsed.ok) {
+		return parsed;
 	}
 
-	if (flags.yes('all') && part !== 'values') {
-		return fail('usage', `--all belongs to values, not to ${part}.`, null);
-	}
-
-	if (flags.yes('reveal') && flags.yes('redacted')) {
-		return fail('usage', '--reveal and --redacted contradict each other.', 'Give one of them.');
-	}
-
+	const part = parsed.value;
 	const recovering = checkRecover(part, flags);
-
 	if (!recovering.ok) {
 		return recovering;
-	}
-
-	const isDecided = flags.given('recover') || flags.yes('reveal') || flags.yes('redacted') || format === 'json';
-
-	if (!output.isTerminal && appliable.has(part) && !isDecided) {
-		return fail(
-			'usage',
-			`The ${part} would go into a file or a pipe with fingerprints in place of secrets, and could be applied by mistake.`,
-			'Give --reveal for the stored text with its secrets, or --redacted for fingerprints.',
-		);
 	}
 
 	const release = releaseNamed(context, command, {words: 2, revisions: true});
