@@ -1,5 +1,5 @@
 /**
-The longest stretch in which a key press would wait, while a large release is opened, shown, compared with live objects and with the revision before, and rolled back: shapes of releases of about 1 MB, each read from a folder. `npm run bench block SHAPE` takes one shape, and `WHERE=10` also tells what turns of more than 10 ms did.
+The longest main-thread block, during which a key press would wait, while a large release is opened, shown, compared with live objects and with the revision before, and rolled back: shapes of releases of about 1 MB, each read from a folder. `npm run bench block SHAPE` takes one shape, and `WHERE=10` also tells what turns of more than 10 ms did.
 
 CPU milliseconds of the longest turn of the event loop, garbage collection in it included; the wall time of a turn would be that of the machine's other processes too. The first run, in which nothing is compiled yet, and the least of all runs.
 */

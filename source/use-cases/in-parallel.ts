@@ -1,9 +1,11 @@
+import pLimit from 'p-limit';
+
 /**
 Works on items, so many at a time, and keeps the results in the order of the items.
 
 Stops starting new ones when `isOver` says so of a result; the items that were not begun have none then. The work must not reject: expected failures are values.
 
-@yields How many are done, after each.
+@yields The number of results collected so far.
 */
 export async function * inParallel<In, Out>(
 	items: readonly In[],
@@ -11,29 +13,28 @@ export async function * inParallel<In, Out>(
 	work: (item: In) => Promise<Out>,
 	isOver: (result: Out) => boolean,
 ): AsyncGenerator<number, ReadonlyArray<Out | null>, void> {
-	const results: Array<Out | null> = items.map(() => null);
-	const running = new Map<number, Promise<number>>();
-	const waiting = items.map((_, index) => index).toReversed();
-	const begin = async (index: number): Promise<number> => {
-		results[index] = await work(items[index]!);
-		return index;
-	};
-
-	let done = 0;
-	while (running.size > 0 || waiting.length > 0) {
-		while (waiting.length > 0 && running.size < limit) {
-			const index = waiting.pop()!;
-			running.set(index, begin(index));
+	const run = pLimit(limit);
+	let isStopped = false;
+	const tasks = items.map(async item => run(async () => {
+		if (isStopped) {
+			return null;
 		}
 
-		const finished = await Promise.race(running.values());
-		running.delete(finished);
-		if (isOver(results[finished]!)) {
-			waiting.length = 0;
-		}
+		const result = await work(item);
+		isStopped ||= isOver(result);
+		return result;
+	}));
+	// A rejection is thrown by the loop below; until then it must not count as unhandled.
+	void Promise.allSettled(tasks);
 
-		done++;
-		yield done;
+	const results: Array<Out | null> = [];
+	try {
+		for (const task of tasks) {
+			results.push(await task);
+			yield results.length;
+		}
+	} finally {
+		run.clearQueue();
 	}
 
 	return results;

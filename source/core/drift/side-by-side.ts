@@ -1,5 +1,4 @@
-import {printScalar, quoted} from '../print/scalar.ts';
-import {blockOf} from '../print/yaml.ts';
+import {printKey, printValueLines} from '../print/yaml.ts';
 import {isList, isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Place} from '../redact/redacted-whole.ts';
@@ -37,12 +36,7 @@ const keyOf = (place: Place): string => JSON.stringify(place);
 /** A value without parts as lines, the first behind its name. */
 const printLeaf = (value: JsonValue, name: string, indent: number): readonly string[] => {
 	const margin = ' '.repeat(indent);
-	const scalar = typeof value === 'object' && value !== null ? JSON.stringify(value) : printScalar(value);
-	if (scalar !== null) {
-		return [`${margin}${name} ${scalar}`];
-	}
-
-	const [first = '', ...rest] = blockOf(value as string);
+	const [first = '', ...rest] = printValueLines(value);
 	return [`${margin}${name} ${first}`, ...rest.map(line => line === '' ? '' : margin + line)];
 };
 
@@ -142,7 +136,7 @@ function * rowsBelow(spot: Spot, differences: Differences, indent: number): Gene
 	for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
 		yield * rowsAt({
 			...below,
-			name: `${printScalar(key) ?? quoted(key)}:`,
+			name: `${printKey(key)}:`,
 			stored: Object.hasOwn(stored, key) ? stored[key] : undefined,
 			live: Object.hasOwn(live, key) ? live[key] : undefined,
 			storedPlace: [...spot.storedPlace, key],

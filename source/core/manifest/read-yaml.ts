@@ -1,3 +1,10 @@
+/**
+A YAML reader that matches Helm's (go-yaml v2 under sigs.k8s.io/yaml); its parts are in `yaml/`.
+
+Drift reports and plans depend on which manifests Helm accepts and which values it sends to the API server. The `yaml`
+package follows the specification where go-yaml does not, for example in number syntax, merge key precedence and text
+after the end of a document, so it cannot answer either question. Use this reader only to predict what Helm does.
+*/
 import type {JsonValue} from '../record/types.ts';
 import {findForbidden} from './yaml/characters.ts';
 import {composeDocument, tooDeep} from './yaml/compose.ts';

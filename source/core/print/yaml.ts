@@ -1,104 +1,38 @@
-import {stringify} from 'yaml';
-import {isList, isMapping} from '../record/json-kinds.ts';
+import {stringify, type ScalarTag, type Tags} from 'yaml';
+import {resolvePlain} from '../manifest/yaml/resolve.ts';
 import type {JsonValue} from '../record/types.ts';
-import {blockHeader} from './block.ts';
-import {isOdd, printScalar, quoted, yamlOptions} from './scalar.ts';
 
-/** Characters of a key beyond which readers do not find its colon. */
-const longestKey = 1000;
+/** Booleans and nulls in any case, bare exponents, YAML 1.2 octals and the merge key. */
+const reserved = /^(?:y|yes|true|on|n|no|false|off|null|e[\d_]+|[+\-]?0o[0-7]+|<<)$/iv;
+const documentMarker = /^(?:---|\.{3})/v;
 
-/** A text of several lines behind a key or a dash: its header, and its lines below. */
-export const blockOf = (text: string): readonly string[] => {
-	const header = blockHeader(text);
-	return header === null
-		? stringify({k: text}, yamlOptions).slice('k: '.length).replace(/\n$/v, '').split('\n')
-		: [header, ...(header === '|-' ? text : text.slice(0, -1)).split('\n').map(line => line === '' ? '' : `  ${line}`)];
+/** Characters that some parsers reject or treat as line breaks. */
+const unprintable = /[^\t\n\u{20}-\u{7E}\u{A0}-\u{2027}\u{202A}-\u{D7FF}\u{E000}-\u{FEFE}\u{FF00}-\u{FFFD}\u{10000}-\u{10FFFF}]/gv;
+
+const quote = (text: string): string => JSON.stringify(text)
+	.replaceAll(unprintable, character => String.raw`\u${character.codePointAt(0)!.toString(16).padStart(4, '0')}`);
+
+const needsQuotes = (text: string): boolean => text.search(unprintable) !== -1
+	|| (!text.includes('\n') && (reserved.test(text) || documentMarker.test(text) || resolvePlain(text).type !== 'string'));
+
+/** Quotes the strings that `yaml` would leave plain although Helm or a YAML 1.2 parser reads them differently. */
+const quotedString: ScalarTag = {
+	tag: 'tag:yaml.org,2002:str',
+	default: true,
+	// Tags with a `test` take precedence, and this one must win over the merge tag.
+	test: reserved,
+	identify: value => typeof value === 'string' && needsQuotes(value),
+	resolve: text => text,
+	stringify: ({value}) => quote(value as string),
 };
 
-/** A text alone. */
-const printText = (text: string): string => {
-	const header = isOdd(text) ? null : blockHeader(text);
-	return header === null ? stringify(text, yamlOptions) : `${header}\n${text}${header === '|-' ? '\n' : ''}`;
-};
+const customTags = (tags: Tags): Tags => [quotedString, ...tags];
 
-/** What stands before a value on its line, with a blank behind it where it needs one. */
-const spaced = (head: string): string => head === '' || head.endsWith(' ') ? head : `${head} `;
+/** Prints YAML that Helm, kubectl and YAML 1.2 parsers all read back as the same value, without folding or aliases. */
+export const printYaml = (value: JsonValue): string => stringify(value, {version: '1.1', customTags, lineWidth: 0, aliasDuplicateObjects: false});
 
-/** Prints a value as YAML for people and for `kubectl` and Helm, which read YAML 1.1: a text such as `yes`, `0123`, `12:30`, `0o7` or `0b-1` is quoted, since it would come back as another type there or from a reader of YAML 1.2. Lines are not folded and nothing becomes an alias. */
-export function printYaml(value: JsonValue): string {
-	const lines: string[] = [];
+/** Prints a mapping key on one line. */
+export const printKey = (key: string): string => key.includes('\n') ? quote(key) : printYaml(key).slice(0, -1);
 
-	/** Puts a value behind what stands before it on its line: `key: `, `- ` or nothing. */
-	function print(part: JsonValue, head: string, indent: string, isItem: boolean): null {
-		if (isList(part)) {
-			printItems(part, head, indent, isItem);
-		} else if (isMapping(part)) {
-			printEntries(part, head, indent, isItem);
-		} else {
-			const scalar = printScalar(part);
-			if (scalar === null) {
-				const [first = '', ...rest] = blockOf(part as string);
-				lines.push(`${spaced(head)}${first}`);
-				for (const line of rest) {
-					lines.push(line.startsWith('  ') ? indent + line.slice(2) : line);
-				}
-			} else {
-				lines.push(`${spaced(head)}${scalar}`);
-			}
-		}
-
-		return null;
-	}
-
-	function printItems(items: readonly JsonValue[], head: string, indent: string, isItem: boolean): null {
-		if (items.length === 0) {
-			lines.push(`${spaced(head)}[]`);
-			return null;
-		}
-
-		if (head !== '' && !isItem) {
-			lines.push(head);
-		}
-
-		for (const [index, item] of items.entries()) {
-			const before = index === 0 && isItem ? head : indent;
-			print(item, `${before}- `, `${indent}  `, true);
-		}
-
-		return null;
-	}
-
-	function printEntries(entries: Readonly<Record<string, JsonValue>>, head: string, indent: string, isItem: boolean): null {
-		const keys = Object.keys(entries);
-		if (keys.length === 0) {
-			lines.push(`${spaced(head)}{}`);
-			return null;
-		}
-
-		if (head !== '' && !isItem) {
-			lines.push(head);
-		}
-
-		for (const [index, key] of keys.entries()) {
-			const inner = entries[key]!;
-			const before = index === 0 && isItem ? head : indent;
-			const name = printScalar(key) ?? quoted(key);
-			if (name.length > longestKey) {
-				lines.push(`${before}? ${name}`);
-				print(inner, `${indent}: `, `${indent}  `, true);
-			} else {
-				print(inner, `${before}${name}:`, `${indent}  `, false);
-			}
-		}
-
-		return null;
-	}
-
-	if (typeof value === 'string') {
-		// A text alone stands at the margin, for people
-		return printText(value);
-	}
-
-	print(value, '', '', false);
-	return `${lines.join('\n')}\n`;
-}
+/** Prints a scalar or an empty collection as it appears after a key. Continuation lines are indented by two spaces. */
+export const printValueLines = (value: JsonValue): readonly string[] => printYaml({k: value}).slice('k: '.length, -1).split('\n');

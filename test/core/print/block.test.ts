@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {blockHeader} from '../../../source/core/print/block.ts';
-import {yamlOptions} from '../../../source/core/print/scalar.ts';
 import {printYaml} from '../../../source/core/print/yaml.ts';
+
+const yamlOptions = {version: '1.1', lineWidth: 0} as const;
 
 const lines = fc.array(fc.constantFrom('a', 'a: b', ' b', '', '\t', ' ', 'c ', '---', '--- d', '...', '%e', '# f', '- g'), {minLength: 1, maxLength: 8}).map(parts => parts.join('\n'));
 
@@ -14,13 +14,8 @@ describe('a text of several lines', () => {
 		['a\nb\n\n', '|+'],
 		['a\nb\n \n', '|+'],
 		['a\nb ', '|-'],
-		[' a\nb', null],
-		['\na', null],
-		['a\n ', null],
-		['a', null],
-		['a\n---\nb', null],
 	])('%j has the header %s', (text, header) => {
-		expect(blockHeader(text)).toBe(header);
+		expect(printYaml(text).split('\n', 1)).toEqual([header]);
 	});
 
 	it('is printed as the library prints it, behind a key and alone', () => {

@@ -3,6 +3,7 @@ import {MessageChannel} from 'node:worker_threads';
 import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import {openScenario} from '../../../source/composition.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
+import {glob} from '../../../source/core/text/glob.ts';
 import type {Session} from '../../../source/ports/session.ts';
 import type {UseTable} from '../../../source/tui/runtime/runner.ts';
 import {openChannel, type RemoteFunction} from '../../../source/tui/runtime/thread-channel.ts';
@@ -20,7 +21,9 @@ const openDemo = async (): Promise<Session> => {
 		throw new Error(opened.problem.message);
 	}
 
-	return opened.value.session;
+	const {session} = opened.value;
+	const protection = {...session.config.protection, also: {contexts: [], namespaces: [glob('live-*')]}};
+	return {...session, config: {...session.config, protection}};
 };
 
 describe('use cases on the worker thread', () => {
