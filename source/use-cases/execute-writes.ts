@@ -68,15 +68,17 @@ const endedBadly = ({plan, ...outcome}: WriteOutcome, problem: Problem | null, m
 	? fail('action-failed', `The API server confirmed the writes, and what was written says otherwise: ${missing.join(', ')}. Somebody else has written since.`, `Look at \`helm-triage history ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`).problem
 	: stoppedBy(problem, {plan, ...outcome});
 
-/** The record of an upgrade that began right after the lock was released, if nothing else changed. Helm cannot start one earlier. */
+/** The record of an upgrade that began between our last write and the check, if nothing else changed. */
 const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: Written['pinned']): string | null => {
 	const newest = after?.revisions[0];
 	if (after === null || plan.action !== 'unlock' || newest?.status !== 'pending-upgrade' || (newest.revision ?? 0) <= (plan.from ?? 0)) {
 		return null;
 	}
 
-	const {name} = newest.record.object;
-	return movedRecords(pinned, pinRecords(after).filter(record => record.name !== name)).length === 0 ? name : null;
+	// A deletion leaves no resourceVersion to compare with.
+	const {name, resourceVersion} = newest.record.object;
+	const isLater = pinned.length === plan.records.length && pinned.every(record => Number(record.resourceVersion) < Number(resourceVersion));
+	return isLater && movedRecords(pinned, pinRecords(after).filter(record => record.name !== name)).length === 0 ? name : null;
 };
 
 /**
