@@ -5,7 +5,7 @@ import type {Piece} from './types.ts';
 export type Break = 'line' | 'wrap' | 'either' | 'cut' | 'end';
 
 /** Beginnings of lines that belong to the message above, also where each has a level in front: lists of fields and errors, the second lines of Helm's and the API server's own texts. */
-const goesOn = /^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields)/v;
+const goesOn = /^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|executing "[^"]{1,400}" at <)/v;
 
 /** Beginnings that do so only where none has. */
 const mayGoOn = /^(?:- |\+ \s|are the ways|If you intend|@@)/v;

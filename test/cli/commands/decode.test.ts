@@ -76,6 +76,13 @@ describe('decode', () => {
 	});
 });
 
+it('reports skipped files and stripped text once for --from', async () => {
+	folder.file('api.txt', `$ kubectl get secret -o yaml\n${revision(1, 'deployed')}`);
+	folder.file('todo.md', 'Ask the platform team.');
+	const {stderr} = await run('triage', 'api', '--from', folder.folder);
+	expect(stderr.match(/shell prompts|todo\.md/gv)).toEqual(['shell prompts', 'todo.md']);
+});
+
 describe('partial input', () => {
 	const triage = async (text: string): Promise<unknown> => {
 		const {stdout} = await run('triage', 'payments/api', '-o', 'json', '--from', folder.file('input', text));
@@ -100,6 +107,7 @@ describe('partial input', () => {
 	it.each([
 		['a stray NUL', 'a\0b\nError: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n', 'stale-upgrade-lock'],
 		['a template error on a first install', 'Error: INSTALLATION FAILED: template: a/templates/b.yaml:1:13: nil pointer evaluating interface {}.tag\n', 'object-invalid'],
+		['a multi-line template error from Helm 4', 'Error: INSTALLATION FAILED: a/templates/b.yaml:1:13\n  executing "a/templates/b.yaml" at <.Values.a.b>:\n    nil pointer evaluating interface {}.b\n', 'object-invalid'],
 	])('explains a log with %s', async (_name, log, row) => {
 		const {stdout} = await run('explain', folder.file('ci.log', log), '-o', 'json');
 		expect(JSON.parse(stdout)).toMatchObject({findings: [{row}]});
