@@ -34,8 +34,10 @@ export async function * loadHistory(session: Session, query: ReleaseQuery, signa
 	}
 
 	const {objects} = found.value;
+	// A scenario folder names its cluster and has all of its records.
+	const isDump = session.world === 'folder' && session.place.server === null && session.place.context === null;
 	const loaded = (records: readonly LedgerRecord[]): LoadedHistory => ({
-		history: readHistory(referenceTo(query, found.value, records), records),
+		history: {...readHistory(referenceTo(query, found.value, records), records), ...isDump && {mayBePartial: true}},
 		serverTime: found.value.listing.serverTime,
 		serverTimeIsFloor: found.value.listing.serverTimeIsFloor,
 	});

@@ -83,6 +83,8 @@ export type Lock = {
 
 /** A release's records, newest first, as Helm would read them and as they are. */
 export type History = {
+	/** Set for files that a user saved, where a missing revision may still exist in the cluster. */
+	readonly mayBePartial?: true;
 	readonly release: ReleaseReference;
 	readonly revisions: readonly Revision[];
 	/** What Helm takes for last (highest body version among decodable) and deployed (label, highest). */

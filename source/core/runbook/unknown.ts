@@ -39,14 +39,11 @@ const unsaved = ({drift}: Pick<Facts, 'drift'>): readonly Unknown[] => {
 	return unseen.length === 0 ? [] : [{what: `whether ${objectsInWords(unseen)} ${unseen.length === 1 ? 'is' : 'are'} there and as stored: nothing of ${unseen.length === 1 ? 'its kind' : 'their kinds'} was saved`, verb: null}];
 };
 
-/** Whether the records come from saved files, where a missing revision may simply not have been saved. */
-export const isFromFiles = ({nowIsFloor, apis}: Facts): boolean => nowIsFloor && !apis.known;
-
 /** Whether saved files lack revisions that existed: older ones, or the one that superseded the newest. */
 export const isPartialHistory = (facts: Facts): boolean => {
 	const {revisions} = facts.history;
 	const numbers = new Set(revisions.map(({revision}) => revision ?? 0));
-	return isFromFiles(facts) && (numbers.size < Math.max(0, ...numbers) || revisions[0]?.status === 'superseded');
+	return facts.history.mayBePartial === true && (numbers.size < Math.max(0, ...numbers) || revisions[0]?.status === 'superseded');
 };
 
 /** What the verdict does not rest on, because nobody read it: so that it is not taken for absent. */

@@ -6,7 +6,6 @@ import {repairOption} from '../options.ts';
 import {uselessIn} from '../../plan/repair/aside.ts';
 import type {Facts, Finding, Option, Row} from '../types.ts';
 import {recordsGone} from '../no-record-left.ts';
-import {isFromFiles} from '../unknown.ts';
 
 /** The gravest first: it gives the finding its title. */
 const codes: readonly AnomalyCode[] = ['elsewhere', 'duplicate-revision', 'restored-copy', 'gap'];
@@ -46,7 +45,7 @@ const isIdleCopy = (facts: Facts): boolean => {
 
 const judge = (facts: Facts): Finding | null => {
 	// A gap in saved files is reported as unknown, not as a finding.
-	const found = codes.filter(code => code !== 'gap' || !isFromFiles(facts)).flatMap(code => facts.history.anomalies.filter(anomaly => anomaly.code === code));
+	const found = codes.filter(code => code !== 'gap' || facts.history.mayBePartial !== true).flatMap(code => facts.history.anomalies.filter(anomaly => anomaly.code === code));
 	const [first] = found;
 	if (first === undefined) {
 		return recordsGone(facts);
