@@ -1,5 +1,7 @@
 import process from 'node:process';
+import {setImmediate as nextTurn} from 'node:timers/promises';
 import {render} from 'ink';
+import pLimit from 'p-limit';
 import type {ExitCode} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 import {App, type Controls} from './app.tsx';
@@ -39,9 +41,35 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 	let controls: Controls | null = null;
 	let lastNews = clock.now();
 
+	// Ink cannot be suspended twice, so logins and ctrl-z take turns.
+	const suspensions = pLimit(1);
+
+	const lendTerminal = async <T,>(work: () => Promise<T>): Promise<T> => suspensions(async () => {
+		let result: Promise<T> | undefined;
+		process.off('SIGTSTP', onStop);
+		try {
+			await controls?.suspend(async () => {
+				// Ink only removes its listener. Until stdin is paused, Node would swallow a typed password.
+				await nextTurn();
+				stdin.pause();
+				result = work();
+				await result;
+				// The alternate screen keeps the cursor's column, and a prompt may have moved it.
+				stdout.write('\r');
+			});
+			return await (result ?? work());
+		} finally {
+			process.on('SIGTSTP', onStop);
+		}
+	});
+
 	const suspend = async (): Promise<void> => {
-		await controls?.suspend(async () => {
-			process.off('SIGTSTP', onStop);
+		if (process.platform === 'win32') {
+			// Windows has no job control.
+			return;
+		}
+
+		await lendTerminal(async () => {
 			const continued = new Promise<void>(resolve => {
 				process.once('SIGCONT', () => {
 					resolve();
@@ -49,7 +77,6 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 			});
 			stopJob();
 			await continued;
-			process.on('SIGTSTP', onStop);
 		});
 	};
 
@@ -62,6 +89,10 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 			stdout.write(clipboardSequence(session.redactor.text(text), environment));
 		},
 		redraw() {
+			if (suspensions.activeCount > 0) {
+				return;
+			}
+
 			stdout.write('\u{1B}[2J\u{1B}[H');
 			instance.clear();
 			instance.rerender(element());
@@ -124,6 +155,8 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 		exitOnCtrlC: false,
 		patchConsole: false,
 	});
+	const sharing = session.terminal ?? {borrow: null};
+	sharing.borrow = lendTerminal;
 	stdout.on('resize', onResize);
 	process.on('SIGTSTP', onStop);
 	store.dispatch({kind: 'started', now: clock.now()});
@@ -136,6 +169,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 		return 0;
 	} finally {
 		ending.abort();
+		sharing.borrow = null;
 		stdout.off('resize', onResize);
 		process.off('SIGTSTP', onStop);
 		runner.stop(null, null, false);
