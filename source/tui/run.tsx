@@ -5,7 +5,7 @@ import pLimit from 'p-limit';
 import type {ExitCode} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 import {App, type Controls} from './app.tsx';
-import type {Message} from './root/message.ts';
+import type {InitialRelease, Message} from './root/message.ts';
 import {initialRoot, type RootState} from './root/state.ts';
 import {update} from './root/update.ts';
 import {createPerform} from './runtime/perform.ts';
@@ -33,7 +33,7 @@ Runs the terminal UI until the person leaves it.
 
 An error of ours leaves the alternate screen first and is thrown then, so that whoever started this can print it where it stays visible.
 */
-export const run = async (session: Session, terminal: Terminal, useCases: UseTable): Promise<ExitCode> => {
+export const run = async (session: Session, terminal: Terminal, useCases: UseTable, release: InitialRelease | null = null): Promise<ExitCode> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
 	const ending = new AbortController();
@@ -159,7 +159,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 	sharing.borrow = lendTerminal;
 	stdout.on('resize', onResize);
 	process.on('SIGTSTP', onStop);
-	store.dispatch({kind: 'started', now: clock.now()});
+	store.dispatch({kind: 'started', now: clock.now(), release});
 	void tick(clock, ending.signal, () => store.state().running.length === 0 && clock.now() - lastNews > stirring, now => {
 		store.dispatch({kind: 'passed', now});
 	});

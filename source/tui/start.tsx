@@ -1,6 +1,7 @@
 import process from 'node:process';
 import type {ExitCode} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
+import type {InitialRelease} from './root/message.ts';
 import type {UseTable} from './runtime/runner.ts';
 import {startWorker} from './runtime/worker-thread.ts';
 import {refusesColour} from './theme/glyphs.ts';
@@ -20,7 +21,7 @@ Opens the terminal UI on a session and gives the exit code when the person leave
 
 The library that colours text looks at the environment once, when it is loaded, and does not know NO_COLOR; so it is told first, and everything that draws is loaded after.
 */
-export const start = async (session: Session, {environment}: {readonly environment: Readonly<Record<string, string | undefined>>}, terminal?: Terminal): Promise<ExitCode> => {
+export const start = async (session: Session, {environment, release}: {readonly release?: InitialRelease | null | undefined; readonly environment: Readonly<Record<string, string | undefined>>}, terminal?: Terminal): Promise<ExitCode> => {
 	if (refusesColour(environment)) {
 		process.env['FORCE_COLOR'] = '0';
 	}
@@ -30,5 +31,5 @@ export const start = async (session: Session, {environment}: {readonly environme
 	const {run} = await import('./run.tsx');
 	return run(session, terminal ?? {
 		stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120,
-	}, useCases);
+	}, useCases, release);
 };
