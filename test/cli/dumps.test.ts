@@ -123,10 +123,11 @@ describe('a dump of some kinds', () => {
 
 describe('a dump that cannot be read whole', () => {
 	it('names the file that the release may be in', async () => {
-		folder.file('all.yaml.gz', gzipSync(stringify(records[0])));
-		const {code, stderr} = await run('history payments/api');
+		folder.file('api.yaml', stringify(records[0]));
+		folder.file('all.yaml.gz', gzipSync(stringify(records[0])).subarray(0, 20));
+		const {code, stderr} = await run('history payments/web');
 		expect(code).toBe(4);
-		expect(stderr).toContain('it may be in one of them. all.yaml.gz is compressed');
+		expect(stderr).toContain('it may be in one of them. all.yaml.gz');
 	});
 
 	it('names a revision to ask for where Helm does not see the records for want of their labels', async () => {

@@ -69,7 +69,7 @@ Hidden folders such as `.git`, and `scenario.json`, are left out. Symbolic links
 export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<Walked, void, void> {
 	const seen = new Set<string>();
 	const scenario = await look(path.join(root, 'scenario.json'));
-	const mayHold = (name: string): boolean => scenario.stats === null || (isScenarioData(name) && !path.basename(name).startsWith('.'));
+	const mayHold = (name: string): boolean => scenario.stats === null || (isScenarioData(name) && path.basename(name) !== 'expected.json' && !path.basename(name).startsWith('.'));
 
 	async function * enter(folder: string): AsyncGenerator<Walked, void, void> {
 		const name = path.relative(root, folder);
