@@ -64,6 +64,7 @@ export const demoSession = async (changes: Partial<Session> = {}, edit: (scenari
 			staleAfter: 900,
 			// A clock that stands would watch for ever
 			watchFor: 0,
+			watchAfterAction: 60,
 			clientDead: null,
 			maxDecodedBytes: 64 * 1024 * 1024,
 			...changes,

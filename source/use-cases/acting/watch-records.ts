@@ -39,7 +39,7 @@ export async function * watch<T extends Watched>(session: Session, checked: T, s
 		return {outcome: checked, late: []};
 	}
 
-	const total = session.watchFor ?? watchSeconds;
+	const total = session.watchAfterAction ?? session.watchFor ?? watchSeconds;
 	const initial = after === null ? null : recordsOf(after);
 	let baseline: readonly SeenRecord[] | undefined = initial?.filter(({name}) => name !== deploying);
 	let changes: LaterChanges = classifyChanges(baseline ?? [], initial ?? []);
