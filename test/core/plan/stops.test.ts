@@ -302,6 +302,14 @@ describe('Helm', () => {
 		expect(planOf(stuck, 2, {acknowledge, helm: null, helmProblem: {code: 'helm-unsupported', message: 'No version.', hint: null}}).verdict).toBe('stop');
 	});
 
+	it.each([[0, true], [1, true], [2, false]])('4.%i blocks an apiVersion change: %s', (minor, isBlocked) => {
+		const history: readonly Told[] = [
+			{revision: 1, status: 'superseded', manifest: objectOf('autoscaling/v1', 'HorizontalPodAutoscaler', 'web')},
+			{revision: 2, status: 'deployed', manifest: objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', 'web')},
+		];
+		expect(stops(history, 1, {helm: {...helm3, version: `v4.${minor}.0`, major: 4, minor}}).includes('helm-unsupported')).toBe(isBlocked);
+	});
+
 	it('is not looked for in files', () => {
 		expect(stops(stuck, 2, {helm: null, world: 'folder', served: notAsked})).toEqual([]);
 	});

@@ -15,6 +15,7 @@ import {hookFailedBefore} from './hooks.ts';
 import {
 	forceNotServerSide,
 	helm3DropsApplyMethod,
+	helmDeletesOnVersionChange,
 	helmDropsSequence,
 	helmUnfit,
 	jobsWithoutWait,
@@ -53,6 +54,7 @@ const all: readonly FindStops[] = [
 	sameManifest,
 	helm3DropsApplyMethod,
 	helmDropsSequence,
+	helmDeletesOnVersionChange,
 	helmUnfit,
 ];
 

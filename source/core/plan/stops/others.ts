@@ -86,3 +86,12 @@ export const helmUnfit = ({helm, helmProblem, world}: Pick<RollbackFacts, 'helm'
 		+ `Choose another Helm with --helm PATH${isFatal ? '' : ', or continue with --acknowledge helm-unsupported'}.`;
 	return helm.supported ? [] : [{code: 'helm-unsupported', message, object: helm.path, isFatal}];
 };
+
+/** Helm 4.0 and 4.1 treat a resource under another apiVersion as a different resource: they update it, then delete it. */
+export const helmDeletesOnVersionChange: FindStops = ({helm}, {changed, before}) => helm?.major === 4 && helm.minor < 2
+	? changed.filter(({address, apiVersion}) => before.get(address)?.apiVersion !== apiVersion).map(({address}): Stop => ({
+		code: 'helm-unsupported',
+		message: `Helm ${helm.version} can delete ${address} because its apiVersion differs between the two revisions. Choose Helm 4.2 or newer with --helm PATH.`,
+		object: address,
+	}))
+	: [];
