@@ -2,13 +2,13 @@ import type {JudgedPod} from './pods/judge-pod.ts';
 import {badness} from './pods/trouble.ts';
 import type {LogSource} from './types.ts';
 
-/** An object whose pods may have something to say. */
+/** A resource whose pods may have useful logs. */
 export type LogCandidate = {readonly address: string; readonly pods: readonly JudgedPod[]};
 
-/** A log that is worth reading, and for whom. */
+/** A container log to fetch, with the address of the resource it belongs to. */
 export type LogChoice = {readonly address: string; readonly source: LogSource};
 
-/** The pod of an object whose log says most: the worst one with a container in trouble that ever ran. */
+/** Picks the least healthy current pod whose failing container has run at least once and so has a log. */
 const speaker = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice: LogChoice; readonly badness: number}> => {
 	const pod = pods.find(({container, started, namespace, leftOver, current}) => container !== null && started && namespace !== null && !leftOver && current !== false);
 	return pod === undefined
@@ -19,7 +19,10 @@ const speaker = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice:
 		}];
 };
 
-/** Which logs to read: one an object, no container twice, the worst first, `most` at most. Replicas crash alike, and a log is the costliest thing to read. */
+/**
+ * Selects up to `maxLogs` logs, most severe first: one per resource and no container twice. Replicas usually crash the
+ * same way, and logs are the most expensive read.
+ */
 export const chooseLogs = (candidates: readonly LogCandidate[], most: number): readonly LogChoice[] => {
 	const seen = new Set<string>();
 	return candidates

@@ -2,26 +2,26 @@ import type {EventRecord} from './events.ts';
 import type {Judgement} from './types.ts';
 import {failed, joined, saying} from './words.ts';
 
-/** What decides about an unbound claim beside itself. */
+/** The StorageClass and pods that explain why a PersistentVolumeClaim is unbound. */
 export type ClaimContext = {
-	/** The class that it names; null where it names none. */
+	/** `spec.storageClassName`, or null if unset. */
 	readonly className: string | null;
-	/** That class's `volumeBindingMode`; null where there is no such class. */
+	/** The `volumeBindingMode` of the StorageClass, or null if the class does not exist. */
 	readonly binding: string | null;
-	/** Whether classes could be read at all. */
+	/** False if StorageClasses could not be listed. */
 	readonly classesKnown: boolean;
-	/** The pods that mount it; null where pods could not be read. */
+	/** Names of the pods that mount the PVC, or null if pods could not be listed. */
 	readonly users: readonly string[] | null;
 };
 
 const waitsFor = ({className, binding, classesKnown, users}: ClaimContext): string | null => {
 	if (binding === 'WaitForFirstConsumer') {
-		const late = `its class ${className ?? ''} makes a volume only for a pod that uses it`;
+		const late = `StorageClass ${className ?? ''} uses WaitForFirstConsumer`;
 		if (users === null) {
 			return late;
 		}
 
-		return users.length === 0 ? `${late}, and none does: nothing is wrong with it` : `${late}: it waits for a node for pod ${users[0]!}${users.length > 1 ? ` or one of ${users.length - 1} others` : ''}`;
+		return users.length === 0 ? `${late}, and no pod mounts the PVC yet, so this is expected` : `${late}: waiting for pod ${users[0]!}${users.length > 1 ? ` or one of ${users.length - 1} others` : ''} to be scheduled`;
 	}
 
 	if (!classesKnown || binding !== null) {
@@ -29,11 +29,11 @@ const waitsFor = ({className, binding, classesKnown, users}: ClaimContext): stri
 	}
 
 	return className === null || className === ''
-		? 'it names no StorageClass, so only a volume that was made by hand can be bound'
-		: `there is no StorageClass ${className}, so only a volume that was made by hand can be bound`;
+		? 'no StorageClass is set, so only a manually created PersistentVolume can be bound'
+		: `StorageClass ${className} does not exist, so only a manually created PersistentVolume can be bound`;
 };
 
-/** An unbound claim with what it waits for, by its class, its users and the warnings about it. */
+/** Explains an unbound PVC from its StorageClass, the pods that mount it and its warning events. */
 export const claimReason = (own: Judgement, claim: ClaimContext, warnings: readonly EventRecord[]): Judgement => {
 	if (own.status !== 'progressing') {
 		return own;
@@ -41,9 +41,9 @@ export const claimReason = (own: Judgement, claim: ClaimContext, warnings: reado
 
 	const refused = warnings.find(({reason}) => reason === 'ProvisioningFailed');
 	if (refused !== undefined) {
-		return failed(joined(own.reason, saying('', {reason: '', message: refused.message}), 'most likely it is not bound by itself'));
+		return failed(joined(own.reason, saying('', {reason: '', message: refused.message}), 'unlikely to bind without intervention'));
 	}
 
 	const [newest] = warnings;
-	return {...own, reason: joined(own.reason, waitsFor(claim), newest === undefined ? null : saying('newest warning', newest))};
+	return {...own, reason: joined(own.reason, waitsFor(claim), newest === undefined ? null : saying('latest warning', newest))};
 };

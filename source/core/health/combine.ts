@@ -6,29 +6,32 @@ import {conditionWith} from './read.ts';
 import type {Judgement} from './types.ts';
 import {failed, joined, podsRefused, progressing, saying, tidy} from './words.ts';
 
-/** What is known about an object beside itself. */
+/** The related resources and events that affect the health of a resource. */
 export type Surroundings = {
-	/** The worst first; null where they could not be read. */
+	/** Least healthy first, or null if pods could not be listed. */
 	readonly pods: readonly JudgedPod[] | null;
-	/** Warnings about the object and what stands between it and its pods, the newest first. */
+	/** Warning events for the resource and its ReplicaSets or Jobs, newest first. */
 	readonly warnings: readonly EventRecord[];
-	/** For a CronJob: its newest Job's judgement with its name; null for others and without any. */
+	/** The latest Job of a CronJob. Null for other kinds or if there is no Job. */
 	readonly job: (Judgement & {readonly name: string}) | null;
-	/** For a claim; null for others. */
+	/** Set only for a PersistentVolumeClaim. */
 	readonly claim: ClaimContext | null;
 };
 
-/** A pod that ended for its node's sake, goes, or is of an older revision says nothing about where the workload is going. */
+/** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
 const isPast = ({leftOver, current}: JudgedPod): boolean => leftOver || current === false;
 
-const confidence = ({sure}: JudgedPod): string => sure ? 'it stays so until that is changed' : 'most likely it does not get ready by itself';
+const confidence = ({sure}: JudgedPod): string => sure ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
 
 const told = (pods: readonly JudgedPod[], worst: JudgedPod): string => {
 	const failing = pods.filter(({status}) => status === 'failed').length;
-	return `${failing > 1 ? `${failing} pods fail; ` : ''}pod ${worst.name}${worst.current === false ? ' (of an older revision)' : ''}: ${worst.reason ?? ''}`;
+	return `${failing > 1 ? `${failing} pods are failing; ` : ''}pod ${worst.name}${worst.current === false ? ' (from an older revision)' : ''}: ${worst.reason ?? ''}`;
 };
 
-/** Who makes pods and says only by an event that they are refused; a Deployment and its ReplicaSets say it by a condition, which goes when it is over. */
+/**
+ * Deployments and ReplicaSets report pod creation failures in a condition that clears on recovery; their reason already
+ * includes it, so the result is an empty string. Other controllers only emit an event.
+ */
 const refusalIn = (object: ApiObject, pods: readonly JudgedPod[] | null, warnings: readonly EventRecord[]): string | null => {
 	if (textAt(object, 'kind') === 'Deployment' || textAt(object, 'kind') === 'ReplicaSet') {
 		return conditionWith(object, 'ReplicaFailure', 'True') === null ? null : '';
@@ -51,7 +54,7 @@ const withPods = (object: ApiObject, own: Judgement, pods: readonly JudgedPod[])
 		return failed(reason);
 	}
 
-	// A Job makes another pod in the place of one that ended, until it gives up by itself.
+	// A Job replaces failed pods until it reaches its backoff limit.
 	const isRetried = textAt(object, 'kind') === 'Job' && worst.phase === 'Failed';
 	if (worst.status === 'failed' && !isRetried && !isPast(worst)) {
 		return failed(joined(reason, confidence(worst)));
@@ -66,29 +69,29 @@ const withPods = (object: ApiObject, own: Judgement, pods: readonly JudgedPod[])
 
 const withWarning = (own: Judgement, warnings: readonly EventRecord[]): Judgement => {
 	const [newest] = warnings;
-	return own.status === 'ready' || newest === undefined || (own.reason ?? '').includes(newest.message) ? own : {...own, reason: joined(own.reason, saying('newest warning', newest))};
+	return own.status === 'ready' || newest === undefined || (own.reason ?? '').includes(newest.message) ? own : {...own, reason: joined(own.reason, saying('latest warning', newest))};
 };
 
 /**
-An object's health from what it says itself, its pods and the warnings about it, in one sentence that names the worst.
-
-A workload that is on its way by its own account is failed here when its pods crash, cannot get their image or their configuration, or are refused: the controller would say so after its deadline alone (600 s for a Deployment), or never. The sentence says how sure that is.
-*/
+ * Combines the status of a resource with its pods and warning events into one sentence about the most severe issue.
+ * A progressing workload counts as failed if its pods crash, lack their image or configuration, or cannot be created.
+ * Its controller would report that only after the progress deadline (600 s for a Deployment), or never.
+ */
 export const combine = (object: ApiObject, own: Judgement, {pods, warnings, job, claim}: Surroundings): Judgement => {
 	if (claim !== null) {
 		return claimReason(own, claim, warnings);
 	}
 
 	if (job !== null) {
-		return job.status === 'ready' ? own : {status: job.status, reason: joined(own.reason, `its newest Job ${job.name}: ${job.reason ?? ''}`)};
+		return job.status === 'ready' ? own : {status: job.status, reason: joined(own.reason, `latest Job ${job.name}: ${job.reason ?? ''}`)};
 	}
 
 	const refusal = own.status === 'progressing' ? refusalIn(object, pods, warnings) : null;
 	if (refusal !== null) {
-		return failed(joined(own.reason, refusal, 'most likely it does not get ready by itself'));
+		return failed(joined(own.reason, refusal, 'unlikely to become ready without intervention'));
 	}
 
-	// A pod's own judgement knows its warnings.
+	// Pod evaluation already takes warning events into account.
 	if (textAt(object, 'kind') === 'Pod') {
 		return own;
 	}

@@ -1,4 +1,7 @@
-/** The rules of kstatus that hold for every kind (`checkGenericProperties` and `checkReadyCondition` of `pkg/kstatus/status`), and a few conditions that many controllers share. */
+/**
+ * The generic kstatus rules (`checkGenericProperties` and `checkReadyCondition`), plus conditions that many controllers
+ * use.
+ */
 import {objectAt, type ApiObject} from '../object/api-value.ts';
 import {judgeDeletion} from './deletion.ts';
 import {conditionsOf, countAt, hasStatus, statusOf} from './read.ts';
@@ -10,10 +13,13 @@ const judgeGeneration = (object: ApiObject): Judgement | null => {
 	const observed = countAt(statusOf(object), 'observedGeneration');
 	return generation === null || observed === null || generation === observed
 		? null
-		: progressing(`its controller has not seen the newest change yet: generation ${generation}, seen ${observed}`);
+		: progressing(`the controller has not observed the latest change (generation ${generation}, observed ${observed})`);
 };
 
-/** What decides before the kind is asked: deletion, a controller that is behind, and the conditions `Reconciling` and `Stalled`. Null where none of them speaks. */
+/**
+ * Checks that precede the kind-specific rules: deletion, a stale `observedGeneration`, and the `Reconciling` and
+ * `Stalled` conditions. Returns null if none applies.
+ */
 export const judgeFirst = (object: ApiObject): Judgement | null => {
 	const early = judgeDeletion(object) ?? judgeGeneration(object);
 	if (early !== null) {
@@ -25,31 +31,31 @@ export const judgeFirst = (object: ApiObject): Judgement | null => {
 		return null;
 	}
 
-	return found.type === 'Stalled' ? failed(saying('its controller has given up', found)) : progressing(saying('its controller is at work', found));
+	return found.type === 'Stalled' ? failed(saying('reconciliation is stalled', found)) : progressing(saying('reconciliation is in progress', found));
 };
 
-/** Conditions that are bad when true. */
+/** Conditions that indicate a failure when True. */
 const bad = new Set(['Failed', 'Degraded']);
-/** Conditions that are bad when false, of operators, Crossplane and the Gateway API. */
+/** Conditions that operators, Crossplane and the Gateway API set to True on healthy resources. */
 const good = new Set(['Available', 'Healthy', 'Synced', 'Programmed', 'Accepted']);
 
 /**
-What the conditions of a kind without rules of its own say; null where none is known.
-
-`Ready` decides alone, as in kstatus: false and unknown are on their way, since nothing tells whether more is coming. Where it is missing, `Failed` and the like count.
-*/
+ * Evaluates a kind that has no specific rule. Returns null if no known condition applies.
+ * As in kstatus, `Ready` takes precedence, and False or Unknown means progressing because the controller may still be
+ * working. Other conditions count only when `Ready` is absent.
+ */
 export const judgeConditions = (object: ApiObject): Judgement | null => {
 	const conditions = conditionsOf(object);
 	const isReady = conditions.find(({type}) => type === 'Ready');
 	if (isReady !== undefined) {
-		return hasStatus(isReady, 'True') ? ready() : progressing(saying(hasStatus(isReady, 'False') ? 'it is not ready' : 'its controller does not say whether it is ready', isReady));
+		return hasStatus(isReady, 'True') ? ready() : progressing(saying(hasStatus(isReady, 'False') ? 'it is not ready' : 'its Ready condition is Unknown', isReady));
 	}
 
 	const wrong = conditions.find(condition => (bad.has(condition.type) && hasStatus(condition, 'True')) || condition.reason === 'ProgressDeadlineExceeded');
 	if (wrong !== undefined) {
-		return failed(saying(`its condition ${wrong.type} is ${wrong.status}`, wrong));
+		return failed(saying(`condition ${wrong.type} is ${wrong.status}`, wrong));
 	}
 
 	const missing = conditions.find(condition => good.has(condition.type) && (hasStatus(condition, 'False') || hasStatus(condition, 'Unknown')));
-	return missing === undefined ? null : progressing(saying(`its condition ${missing.type} is ${missing.status}`, missing));
+	return missing === undefined ? null : progressing(saying(`condition ${missing.type} is ${missing.status}`, missing));
 };

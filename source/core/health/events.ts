@@ -5,24 +5,22 @@ import {countAt} from './read.ts';
 import type {WarningEvent} from './types.ts';
 import {tidy} from './words.ts';
 
-/** What an event is about, as far as events say it. */
+/** The `involvedObject` of an event. */
 export type EventTarget = {readonly kind: string; readonly namespace: string | null; readonly name: string; readonly uid: string | null};
 
-/** A warning event as read, in either of the two shapes of the API. */
+/** A warning event parsed from either `v1` or `events.k8s.io`. */
 export type EventRecord = WarningEvent & {
 	readonly about: EventTarget;
-	/** Its time in milliseconds since the epoch; 0 without one. */
+	/** Milliseconds since the epoch, or 0 if the event has no timestamp. */
 	readonly at: number;
-	/** The container that it names by `spec.containers{NAME}`; null for none. */
+	/** The container named by a `spec.containers{NAME}` field path, if any. */
 	readonly container: string | null;
 };
 
-/** Events told of one object at most. */
 const most = 20;
 
 const timeKeys = ['lastTimestamp', 'deprecatedLastTimestamp', 'eventTime', 'firstTimestamp', 'deprecatedFirstTimestamp'] as const;
 
-/** The newest of an event's times, as written and in milliseconds. */
 const newestTime = (event: ApiObject): Pick<EventRecord, 'time' | 'at'> => {
 	let newest: Pick<EventRecord, 'time' | 'at'> = {time: null, at: 0};
 	const times = [textAt(objectAt(event, 'series'), 'lastObservedTime'), ...timeKeys.map(key => textAt(event, key)), textAt(objectAt(event, 'metadata'), 'creationTimestamp')];
@@ -58,36 +56,42 @@ const readEvent = (event: ApiObject): EventRecord => {
 
 const byNewest = (one: EventRecord, other: EventRecord): number => other.at - one.at;
 
-/** The warnings among events as `v1` or `events.k8s.io` wrote them (`involvedObject`, `message`, `count`; `regarding`, `note`, `series`), the newest first. What is no event is left out. */
+/**
+ * Parses the Warning events in a list, newest first. Accepts both `v1` (`involvedObject`, `message`, `count`) and
+ * `events.k8s.io` (`regarding`, `note`, `series`).
+ */
 export const readWarnings = (events: readonly JsonValue[]): readonly EventRecord[] => events
 	.filter(event => isApiObject(event))
 	.filter(event => textAt(event, 'type') === 'Warning')
 	.map(event => readEvent(event))
 	.toSorted(byNewest);
 
-/** The same name may have been another object's before; where both uids are known they decide. */
+/** Names can be reused, so UIDs must match when both are known. */
 const isAbout = ({about}: EventRecord, target: EventTarget): boolean =>
 	about.kind === target.kind
 	&& about.name === target.name
 	&& about.namespace === target.namespace
 	&& (about.uid === null || target.uid === null || about.uid === target.uid);
 
-/** Finds the warnings about an object, the newest first. */
+/** Returns a function that looks up the warning events of a resource, newest first. */
 export const indexWarnings = (events: readonly EventRecord[]): ((target: EventTarget) => readonly EventRecord[]) => {
 	const byName = Map.groupBy(events, ({about}) => JSON.stringify([about.namespace, about.kind, about.name]));
 	return target => (byName.get(JSON.stringify([target.namespace, target.kind, target.name])) ?? []).filter(event => isAbout(event, target));
 };
 
-/** A text without a name, and without the five characters that the API server adds to the names of an object's pods. */
+/** Removes a resource name from a message, including the five-character suffix of generated pod names. */
 const withoutName = (text: string, name: string): string => name === '' ? text : text.split(name).map((part, index) => index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/v, '')).join('');
 
-/** What an event says, without the names and uid of its object, so that the same said of ten replicas is one. */
+/** Omits the resource name and UID, so the same warning from several replicas has the same key. */
 const gist = ({about, reason, message}: EventRecord): string => {
 	const said = message.replace(/^\(combined from similar events\): /v, '');
 	return JSON.stringify([about.kind, reason, withoutName(about.uid === null ? said : said.replaceAll(about.uid, ''), about.name)]);
 };
 
-/** Warnings for people: those that say the same are one, with the counts added and the newest's words; the newest first, at most twenty. */
+/**
+ * Merges duplicate warnings, summing their counts and keeping the latest message. Returns the newest first, up to
+ * `maxEventsPerResource`.
+ */
 export const mergeWarnings = (events: readonly EventRecord[]): readonly WarningEvent[] => {
 	const merged = new Map<string, WarningEvent>();
 	for (const event of events.toSorted(byNewest)) {

@@ -2,16 +2,15 @@ import {filledTextAt, objectAt, textAt, textsAt, type ApiObject} from '../object
 import {countAt, objectsAt, timeAt} from './read.ts';
 import {selects} from './selector.ts';
 
-/** What stands behind an object: its pods, and the ReplicaSets and Jobs between. */
+/** The pods of a workload, and in `between` the ReplicaSets or Jobs through which it owns them. */
 export type Family = {
 	readonly pods: readonly ApiObject[];
 	readonly between: readonly ApiObject[];
 };
 
-/** Finds what stands behind an object. */
 export type FindFamily = (owner: ApiObject) => Family;
 
-/** Owners above one another that are followed: CronJob, Job, pod, and one for an operator's own kind. */
+/** Deep enough for custom resource → CronJob → Job → Pod. */
 const deepest = 4;
 
 const metadataOf = (object: ApiObject): ApiObject => objectAt(object, 'metadata');
@@ -29,7 +28,9 @@ const indexOf = (objects: readonly ApiObject[]): Index => {
 	};
 };
 
-/** Whether an object names another as its owner: by its uid, by kind and name only where one side has no uid, since a name may be another object's now. */
+/**
+ * Matches owner references by UID, because names can be reused. Falls back to kind and name if either UID is missing.
+ */
 export const isOwnedBy = (object: ApiObject, owner: ApiObject): boolean => {
 	const metadata = metadataOf(owner);
 	const uid = filledTextAt(metadata, 'uid');
@@ -47,7 +48,7 @@ const childrenOf = (owner: ApiObject, {byUid, byName}: Index): readonly ApiObjec
 	return [...new Set([...byUid.get(filledTextAt(metadata, 'uid') ?? 'none') ?? [], ...named.filter(child => isOwnedBy(child, owner))])];
 };
 
-/** A pod that its workload's selector takes, whose owners are not known or not there to be looked at. */
+/** Whether the workload's selector matches a pod that has no owner, or whose ReplicaSet could not be read. */
 const isLikely = (owner: ApiObject, pod: ApiObject, seen: ReadonlySet<string>): boolean => {
 	const [metadata, own] = [metadataOf(pod), metadataOf(owner)];
 	const owners = ownersOf(pod);
@@ -61,8 +62,9 @@ const isLikely = (owner: ApiObject, pod: ApiObject, seen: ReadonlySet<string>): 
 };
 
 /**
-Prepares finding what stands behind objects: by `ownerReferences`, through ReplicaSets and Jobs; where that finds no pod, by the selector, for dumps without owners and for people who may not list ReplicaSets.
-*/
+ * Indexes pods, ReplicaSets and Jobs by `ownerReferences`. If a lookup finds no pods it falls back to the selector,
+ * which covers dumps without owner references and users who cannot list ReplicaSets.
+ */
 export const findFamilies = (pods: readonly ApiObject[], between: readonly ApiObject[]): FindFamily => {
 	const index = indexOf([...pods, ...between]);
 	const isPod = new Set(pods);
@@ -90,13 +92,12 @@ export const findFamilies = (pods: readonly ApiObject[], between: readonly ApiOb
 	};
 };
 
-/** The newest of a Deployment's ReplicaSets, by the revision that its controller writes on them; null without any. */
+/** Picks the ReplicaSet with the highest `deployment.kubernetes.io/revision` annotation. */
 export const newestReplicaSet = (between: readonly ApiObject[]): ApiObject | null => {
 	const revision = (set: ApiObject): number => countAt(objectAt(metadataOf(set), 'annotations'), 'deployment.kubernetes.io/revision') ?? 0;
 	return between.filter(object => textAt(object, 'kind') === 'ReplicaSet').toSorted((one, other) => revision(other) - revision(one))[0] ?? null;
 };
 
-/** The newest of a CronJob's Jobs; null without any. */
 export const newestJob = (between: readonly ApiObject[]): ApiObject | null => {
 	const created = (job: ApiObject): number => timeAt(metadataOf(job), 'creationTimestamp') ?? 0;
 	return between.filter(object => textAt(object, 'kind') === 'Job').toSorted((one, other) => created(other) - created(one))[0] ?? null;

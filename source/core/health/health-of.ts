@@ -23,7 +23,7 @@ import {isOwnGroup} from './kinds-with-pods.ts';
 import type {Judgement} from './types.ts';
 import {ready, unknown} from './words.ts';
 
-/** Kinds that are judged by their status; the API server always sends them with one, be it empty. */
+/** Kinds that need a status to be evaluated. The API server always returns one, even if it is empty. */
 const withStatus: ReadonlyMap<string, Judge> = new Map([
 	['apps/Deployment', judgeDeployment],
 	['extensions/Deployment', judgeDeployment],
@@ -40,7 +40,7 @@ const withStatus: ReadonlyMap<string, Judge> = new Map([
 	['apiregistration.k8s.io/APIService', judgeApiService],
 ]);
 
-/** Kinds that are ready as they stand, unless their status says otherwise. */
+/** Kinds that are ready unless their status reports otherwise. */
 const others: ReadonlyMap<string, Judge> = new Map([
 	['batch/CronJob', judgeCronJob],
 	['/Service', judgeService],
@@ -57,24 +57,26 @@ const judgeKind = (object: ApiObject, by: JudgeBy): Judgement => {
 	const key = `${group}/${textAt(object, 'kind') ?? ''}`;
 	const byStatus = withStatus.get(key);
 	if (byStatus !== undefined) {
-		return Object.hasOwn(object, 'status') ? byStatus(object, by) : unknown('it carries no status, so nothing tells whether it works');
+		return Object.hasOwn(object, 'status') ? byStatus(object, by) : unknown('it has no status, so its health is unknown');
 	}
 
 	const other = others.get(key);
 	return other === undefined
-		? judgeConditions(object) ?? ready(isOwnGroup(group) ? null : 'it exists, and says nothing about whether it works')
+		? judgeConditions(object) ?? ready(isOwnGroup(group) ? null : 'it exists but does not report its health')
 		: other(object, by);
 };
 
 const alone: JudgeBy = {now: null, warnings: []};
 
 /**
-Whether one live object does its work, and why not, from itself alone.
-
-The rules are kstatus' (`pkg/kstatus/status` of fluxcd/cli-utils, which Helm 4 waits by), in its order: what holds for every kind, the kind's own, the condition `Ready`; what has no state is ready because it is there. Apart from it on purpose: a failed pod is failed, a claim for a load balancer's address waits for it, autoscalers, API services and volumes are judged, an object without any status (from a dump that was cleaned) is unknown. kstatus calls a Deployment whose pods crash on its way until its deadline: why it is not ready stands in its pods, and `combine` joins the two.
-
-`by` holds the time and the warnings about the object, for a pod's reasons; without them the object alone is looked at, long after.
-*/
+ * Evaluates a live resource from its own status. `combineHealth` adds the state of its pods.
+ * Follows kstatus (fluxcd/cli-utils), which Helm 4 uses for --wait: generic rules, kind-specific rules, then the
+ * `Ready` condition. Stateless resources are ready once they exist.
+ * Deliberate differences: a failed pod is failed, a LoadBalancer Service waits for its address,
+ * HorizontalPodAutoscalers, APIServices and PersistentVolumes are evaluated, and a resource whose status was stripped
+ * from a dump is unknown.
+ * `context` provides the current time and warning events for pods. Without it, all grace periods count as expired.
+ */
 export const healthOf = (value: JsonValue, by: JudgeBy = alone): Judgement => isApiObject(value)
 	? judgeFirst(value) ?? judgeKind(value, by)
-	: unknown('there is no object to look at');
+	: unknown('there is no resource to evaluate');

@@ -11,22 +11,22 @@ import {judgePod, type JudgedPod} from './pods/judge-pod.ts';
 import {objectsAt, specOf} from './read.ts';
 import type {Judgement, WarningEvent} from './types.ts';
 
-/** What was read of one namespace, or of the cluster for its own objects. */
+/** Resources and events read from one namespace, or from the cluster scope. */
 export type Neighbours = {
-	/** Null where they could not be read. */
+	/** Null if pods could not be listed. */
 	readonly pods: readonly ApiObject[] | null;
-	/** ReplicaSets and Jobs, as far as they were needed. */
+	/** The ReplicaSets and Jobs that link workloads to their pods. */
 	readonly between: readonly ApiObject[];
 	readonly warnings: readonly EventRecord[];
-	/** StorageClasses; null where they could not be read or were not needed. */
+	/** StorageClasses, or null if they were not needed or could not be listed. */
 	readonly classes: readonly ApiObject[] | null;
 	/** Milliseconds since the epoch. */
 	readonly now: number | null;
 };
 
-/** An object's health with all that it rests on. */
+/** The health of a resource, with the pods and events it was derived from. */
 export type JudgedObject = Judgement & {
-	/** The worst first; null where they could not be read. */
+	/** Least healthy first, or null if pods could not be listed. */
 	readonly pods: readonly JudgedPod[] | null;
 	readonly events: readonly WarningEvent[];
 };
@@ -54,7 +54,10 @@ const jobOf = (object: ApiObject, {between}: Family, judge: (job: ApiObject) => 
 	return job === null ? null : {...judge(job), name: textAt(objectAt(job, 'metadata'), 'name') ?? ''};
 };
 
-/** Prepares judging the objects of one namespace, each with its pods, what stands between, and the warnings about all of them. */
+/**
+ * Indexes a namespace once and returns a function that evaluates a resource together with its dependents and their
+ * warning events.
+ */
 export const prepareJudging = (neighbours: Neighbours): ((value: JsonValue) => JudgedObject) => {
 	const {pods, between, warnings, now} = neighbours;
 	const familyOf = findFamilies(pods ?? [], between);

@@ -1,63 +1,60 @@
-/** Whether an object does its work, in kstatus' sense. `unknown` where nothing in it tells. */
+/** Resource health, modeled on kstatus. `unknown` means that the resource reports too little to decide. */
 export type HealthWord = 'ready' | 'progressing' | 'failed' | 'unknown';
 
-/** What an object, or a pod, is judged to be, and why. */
 export type Judgement = {
 	readonly status: HealthWord;
-	/** One sentence without its full stop, such as `2 of 3 replicas are ready`; null where there is nothing to say. */
+	/** One sentence without a final period, such as `2 of 3 replicas are ready`. Null if there is nothing to report. */
 	readonly reason: string | null;
 };
 
-/** A pod behind a workload. */
 export type PodHealth = {
 	readonly name: string;
 	readonly namespace: string | null;
 	readonly phase: string | null;
-	/** `ready` also for a pod that ended well; `failed` where it will not get ready unless somebody changes something, as far as can be told. */
+	/** `ready` includes Succeeded pods. `failed` means that the pod is unlikely to recover without intervention. */
 	readonly status: HealthWord;
 	readonly ready: boolean;
-	/** Of all its containers, init containers included. */
+	/** Total across all containers, including init containers. */
 	readonly restarts: number;
-	/** Why it waits, ended or is not scheduled, in one sentence with the container's name; null when it is fine. */
+	/** Why the pod is waiting, terminated or unscheduled. Null if it is healthy. */
 	readonly reason: string | null;
-	/** The container that is in trouble; null when none is. */
+	/** The name of the unhealthy container, if any. */
 	readonly container: string | null;
-	/** Whether that container ever ran, so that there is a log to read. */
+	/** Whether the container has ever run and therefore has a log. */
 	readonly started: boolean;
-	/** Whether that container ran before and ended, so that the log of the run before is the one to read. */
+	/** Whether the relevant log is that of the previous run (`kubectl logs --previous`). */
 	readonly previous: boolean;
 };
 
-/** A warning event about an object or one of its pods. Equal ones are one, with their counts added. */
+/** A warning event for a resource or one of its pods. Duplicates are merged and their counts summed. */
 export type WarningEvent = {
-	/** Its address, as `Pod/NAMESPACE/NAME`. */
+	/** The address of the involved resource, such as `Pod/NAMESPACE/NAME`. */
 	readonly object: string;
 	readonly reason: string;
 	readonly message: string;
 	readonly count: number;
-	/** RFC 3339, the newest occurrence; null where the event has none. */
+	/** The latest occurrence in RFC 3339 format, or null if the event has no timestamp. */
 	readonly time: string | null;
 };
 
-/** Whose log the lines are. */
 export type LogSource = {
 	readonly namespace: string;
 	readonly pod: string;
 	readonly container: string;
-	/** Of the run before the present one. */
+	/** Equivalent to `kubectl logs --previous`. */
 	readonly previous: boolean;
 };
 
-/** An object's health with its reason. */
+/** The health of a resource, with supporting pods, events and log lines. */
 export type Health = Judgement & {
-	/** The pods behind it, the worst first, at most twenty. */
+	/** Up to 20 pods, least healthy first. */
 	readonly pods: readonly PodHealth[];
-	/** How many pods are behind it in all; null where they could not be read. */
+	/** The total number of pods, or null if they could not be listed. */
 	readonly podCount: number | null;
-	/** The newest first, at most twenty. */
+	/** Up to 20 events, newest first. */
 	readonly events: readonly WarningEvent[];
-	/** The last lines of a failing container's log, oldest first; empty where none was read. */
+	/** The tail of a failing container's log. Empty if no log was read. */
 	readonly log: readonly string[];
-	/** Whose log that is; null where none was read. */
+	/** The container that `log` came from, or null if no log was read. */
 	readonly logOf: LogSource | null;
 };

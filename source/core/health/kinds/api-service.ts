@@ -2,20 +2,20 @@ import {conditionOf, hasStatus} from '../read.ts';
 import {failed, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** Where the server behind it has no ready pods, which a rollout mends. */
+/** The backing Service has no ready pods, which a rollout can still fix. */
 const waiting = new Set(['MissingEndpoints', 'EndpointsNotFound']);
 
-/** An APIService by its condition `Available`. While it is not, nothing of its group can be read, and Helm's discovery fails. */
+/** While an APIService is not `Available`, its API group cannot be read and Helm's discovery fails. */
 export const judgeApiService: Judge = object => {
 	const available = conditionOf(object, 'Available');
 	if (available === null) {
-		return progressing('nobody has asked yet whether its server answers');
+		return progressing('its availability has not been checked yet');
 	}
 
 	if (hasStatus(available, 'True')) {
-		return ready('its server answers');
+		return ready('the extension API server is available');
 	}
 
-	const reason = saying('its server does not answer', available);
+	const reason = saying('the extension API server is unavailable', available);
 	return waiting.has(available.reason) ? progressing(reason) : failed(reason);
 };

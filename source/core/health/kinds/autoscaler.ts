@@ -4,7 +4,7 @@ import {counted} from '../../text/plural.ts';
 import {failed, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** Read as `autoscaling/v1`, its conditions stand in an annotation. */
+/** `autoscaling/v1` exposes conditions in this annotation instead of the status. */
 const annotation = 'autoscaling.alpha.kubernetes.io/conditions';
 
 const conditionsOfAutoscaler = (object: ApiObject): readonly Condition[] => {
@@ -17,26 +17,26 @@ const conditionsOfAutoscaler = (object: ApiObject): readonly Condition[] => {
 	}
 };
 
-/** What no later measurement mends. */
+/** Failures that new metrics cannot resolve. */
 const broken = new Set(['FailedGetScale', 'FailedUpdateScale', 'InvalidSelector', 'InvalidMetricSourceType', 'FailedConvertHPA', 'AmbiguousSelector', 'SelectorRequired']);
 
 /**
-A HorizontalPodAutoscaler by whether it can scale. kstatus knows no rule for it and calls it ready.
-
-Missing metrics count as on their way: a fresh one has none for a minute. One whose target is scaled to 0 is off, on purpose.
-*/
+ * Checks that a HorizontalPodAutoscaler can scale. kstatus has no rule for this kind and always reports it as ready.
+ * Missing metrics count as progressing, because a new autoscaler has none for about a minute. Scaling the target to 0
+ * disables it intentionally.
+ */
 export const judgeAutoscaler: Judge = object => {
 	const wrong = conditionsOfAutoscaler(object).find(condition => (condition.type === 'AbleToScale' || condition.type === 'ScalingActive') && hasStatus(condition, 'False'));
 	if (wrong === undefined) {
 		const status = statusOf(object);
 		const [current, wanted] = [countAt(status, 'currentReplicas'), countAt(status, 'desiredReplicas')];
-		return ready(current === null || wanted === null ? null : `it sees ${counted(current, 'replica')} and wants ${wanted}`);
+		return ready(current === null || wanted === null ? null : `${counted(current, 'current replica')}, ${wanted} desired`);
 	}
 
 	if (wrong.reason === 'ScalingDisabled') {
-		return ready('it is off while its target is scaled to 0 replicas');
+		return ready('autoscaling is disabled while the target is scaled to 0 replicas');
 	}
 
-	const reason = saying('it does not scale now', wrong);
+	const reason = saying('unable to scale', wrong);
 	return broken.has(wrong.reason) ? failed(reason) : progressing(reason);
 };

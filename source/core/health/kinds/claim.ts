@@ -5,7 +5,9 @@ import type {Judge} from './judge.ts';
 
 const resizing = new Set(['Resizing', 'FileSystemResizePending', 'ControllerResizeError', 'NodeResizeError', 'ModifyVolumeError']);
 
-/** A PersistentVolumeClaim is ready when it is bound, as in kstatus; a growth that is under way or failed is told beside it. */
+/**
+ * As in kstatus, a PersistentVolumeClaim is ready once it is bound. A pending or failed resize is added to the reason.
+ */
 export const judgeClaim: Judge = object => {
 	const phase = textAt(statusOf(object), 'phase') ?? '';
 	switch (phase) {
@@ -15,11 +17,11 @@ export const judgeClaim: Judge = object => {
 		}
 
 		case 'Lost': {
-			return failed(`its volume ${textAt(specOf(object), 'volumeName') ?? ''} is gone`.replace('  ', ' '));
+			return failed(`its PersistentVolume ${textAt(specOf(object), 'volumeName') ?? ''} no longer exists`.replace('  ', ' '));
 		}
 
 		default: {
-			return progressing(`no volume is bound to it yet${phase === '' || phase === 'Pending' ? '' : ` (${phase})`}`);
+			return progressing(`not bound to a PersistentVolume yet${phase === '' || phase === 'Pending' ? '' : ` (${phase})`}`);
 		}
 	}
 };

@@ -3,9 +3,9 @@ import {specOf, statusOf} from '../read.ts';
 import {ready} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** A CronJob is ready as soon as it exists, as in kstatus; how its Jobs end is read from them. */
+/** As in kstatus, a CronJob is ready once it exists. Its Jobs are evaluated separately. */
 export const judgeCronJob: Judge = object => {
 	const last = filledTextAt(statusOf(object), 'lastScheduleTime');
-	const ran = last === null ? 'it has started no Job yet' : `it last started a Job at ${last}`;
-	return ready(specOf(object)['suspend'] === true ? `${ran}; it is suspended, so it starts no more` : ran);
+	const ran = last === null ? 'no Job has been scheduled yet' : `last Job scheduled at ${last}`;
+	return ready(specOf(object)['suspend'] === true ? `${ran}; the CronJob is suspended` : ran);
 };

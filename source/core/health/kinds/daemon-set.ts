@@ -3,12 +3,15 @@ import {countAt, specOf, statusOf} from '../read.ts';
 import {progressing, ready} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** A DaemonSet by its counts, as kstatus; with `OnDelete` its pods need not be of the newest revision, since each waits for a person to delete it. */
+/**
+ * Follows kstatus. With the `OnDelete` strategy, outdated pods are acceptable because they are only replaced when
+ * deleted manually.
+ */
 export const judgeDaemonSet: Judge = object => {
 	const status = statusOf(object);
 	const wanted = countAt(status, 'desiredNumberScheduled');
 	if (countAt(objectAt(object, 'metadata'), 'generation') === null || countAt(status, 'observedGeneration') === null || wanted === null) {
-		return progressing('its controller has not seen it yet');
+		return progressing('the DaemonSet controller has not observed it yet');
 	}
 
 	const isOnDelete = textAt(objectAt(specOf(object), 'updateStrategy'), 'type') === 'OnDelete';
@@ -25,7 +28,7 @@ export const judgeDaemonSet: Judge = object => {
 		}
 	}
 
-	const are = wanted === 0 ? 'no node is meant to run it' : `${wanted} of ${wanted} pods are ready`;
+	const are = wanted === 0 ? 'no nodes are eligible to run it' : `${wanted} of ${wanted} pods are ready`;
 	const updated = countAt(status, 'updatedNumberScheduled') ?? 0;
-	return ready(isOnDelete && updated < wanted ? `${are}; ${updated} of them run the newest revision, the others wait to be deleted by hand (OnDelete)` : are);
+	return ready(isOnDelete && updated < wanted ? `${are}; ${updated} updated, the rest must be deleted manually to update (OnDelete)` : are);
 };

@@ -2,11 +2,11 @@ import {conditionsOf, hasStatus} from '../read.ts';
 import {failed, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** A CustomResourceDefinition: failed when its names are taken or it could not be established, ready when it was, as kstatus. */
+/** As in kstatus, a CRD is ready once established, and failed if its names conflict or it cannot be established. */
 export const judgeDefinition: Judge = object => {
 	for (const condition of conditionsOf(object)) {
 		if (condition.type === 'NamesAccepted' && hasStatus(condition, 'False')) {
-			return failed(saying('its names are refused', condition));
+			return failed(saying('the CRD names were not accepted', condition));
 		}
 
 		if (condition.type !== 'Established') {
@@ -14,13 +14,13 @@ export const judgeDefinition: Judge = object => {
 		}
 
 		if (hasStatus(condition, 'True')) {
-			return ready('its kind is served');
+			return ready('the CRD is established');
 		}
 
 		if (hasStatus(condition, 'False') && condition.reason !== 'Installing') {
-			return failed(saying('its kind is not served', condition));
+			return failed(saying('the CRD is not established', condition));
 		}
 	}
 
-	return progressing('its kind is not served yet');
+	return progressing('the CRD is not established yet');
 };

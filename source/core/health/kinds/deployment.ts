@@ -3,10 +3,10 @@ import {counted} from '../../text/plural.ts';
 import {failed, joined, podsRefused, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** The deadline by which the controller is told to have none (`math.MaxInt32`). */
+/** The Deployment controller treats `math.MaxInt32` as no deadline. */
 const noDeadline = 2_147_483_647;
 
-/** What its counts say is missing, in kstatus' order; null for nothing. */
+/** Checks the replica counts in the same order as kstatus. Returns null if they all match. */
 const missingOf = (wanted: number, status: Readonly<Record<'all' | 'updated' | 'ready' | 'available', number>>): string | null => {
 	if (wanted > status.all) {
 		return `${status.all} of ${wanted} replicas exist`;
@@ -17,7 +17,7 @@ const missingOf = (wanted: number, status: Readonly<Record<'all' | 'updated' | '
 	}
 
 	if (status.all > wanted) {
-		return `${counted(status.all - wanted, 'replica')} more than the ${wanted} that are wanted ${status.all - wanted === 1 ? 'is' : 'are'} still there`;
+		return `waiting for ${counted(status.all - wanted, 'extra replica')} to terminate (${status.all} current, ${wanted} desired)`;
 	}
 
 	if (status.updated > status.available) {
@@ -28,10 +28,10 @@ const missingOf = (wanted: number, status: Readonly<Record<'all' | 'updated' | '
 };
 
 /**
-A Deployment by its counts and conditions, as kstatus: failed only when its progress deadline has passed.
-
-A paused one whose replicas are all there is ready, since nothing else is going to happen (Helm 4 does not wait for it either). Why its pods are not ready stands in the pods alone; why they are refused, in the condition `ReplicaFailure`.
-*/
+ * As in kstatus, a Deployment fails only when it exceeds its progress deadline.
+ * A paused Deployment with all its replicas is ready, and Helm 4 does not wait for it either. Pod creation errors come
+ * from the `ReplicaFailure` condition; other pod failures are visible only on the pods.
+ */
 export const judgeDeployment: Judge = object => {
 	const spec = specOf(object);
 	const status = statusOf(object);
@@ -44,19 +44,19 @@ export const judgeDeployment: Judge = object => {
 	const refused = conditionWith(object, 'ReplicaFailure', 'True');
 
 	if (conditions.some(({type, reason}) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded')) {
-		return failed(joined(`it made no progress for ${deadline === noDeadline ? 'longer than its deadline' : `${deadline} s`}: ${counts.available} of ${wanted} replicas are available`, refused && saying(podsRefused, refused)));
+		return failed(joined(`the rollout exceeded its progress deadline${deadline === noDeadline ? '' : ` of ${deadline} s`}: ${counts.available} of ${wanted} replicas are available`, refused && saying(podsRefused, refused)));
 	}
 
 	const missing = missingOf(wanted, counts);
 	if (missing !== null) {
-		return progressing(joined(missing, refused && saying(podsRefused, refused), isPaused ? 'its rollout is paused, so nothing moves until it is resumed' : null));
+		return progressing(joined(missing, refused && saying(podsRefused, refused), isPaused ? 'the rollout is paused and will not progress until resumed' : null));
 	}
 
 	const isDone = isPaused || deadline === noDeadline || conditions.some(condition => condition.type === 'Progressing' && condition.reason === 'NewReplicaSetAvailable' && hasStatus(condition, 'True'));
 	if (!isDone) {
-		return progressing('its newest ReplicaSet is not available yet');
+		return progressing('the latest ReplicaSet is not available yet');
 	}
 
 	const isAvailable = conditionWith(object, 'Available', 'True') !== null;
-	return isAvailable ? ready(joined(wanted === 0 ? 'it is scaled to 0 replicas, so nothing runs' : `${counts.ready} of ${wanted} replicas are ready`, isPaused ? 'its rollout is paused' : null)) : progressing('it does not call itself available yet');
+	return isAvailable ? ready(joined(wanted === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${wanted} replicas are ready`, isPaused ? 'the rollout is paused' : null)) : progressing('the Available condition is not True yet');
 };

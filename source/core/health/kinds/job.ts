@@ -4,7 +4,10 @@ import {counted} from '../../text/plural.ts';
 import {failed, joined, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** A Job by its conditions, as kstatus: ready once it has begun (Helm waits no longer either unless told to), failed when it gave up. */
+/**
+ * As in kstatus, a Job is ready once it has started, unless it has failed. Helm waits for completion only with
+ * --wait-for-jobs.
+ */
 export const judgeJob: Judge = object => {
 	const spec = specOf(object);
 	const status = statusOf(object);
@@ -12,20 +15,20 @@ export const judgeJob: Judge = object => {
 	const count = (key: string): number => countAt(status, key) ?? 0;
 
 	if (conditionWith(object, 'Complete', 'True') !== null) {
-		return ready(`it completed: ${count('succeeded')} of ${wanted} runs succeeded`);
+		return ready(`complete: ${count('succeeded')} of ${wanted} pods succeeded`);
 	}
 
-	// `FailureTarget` comes first, while pods of the Job still end.
+	// `FailureTarget` is set before `Failed`, while the pods are still terminating.
 	const gaveUp = conditionWith(object, 'Failed', 'True') ?? conditionWith(object, 'FailureTarget', 'True');
 	if (gaveUp !== null) {
-		return failed(saying(`it gave up after ${counted(count('failed'), 'failed pod')}`, gaveUp));
+		return failed(saying(`the Job failed (${counted(count('failed'), 'failed pod')})`, gaveUp));
 	}
 
 	if (spec['suspend'] === true) {
-		return progressing('it is suspended, so nothing runs until it is resumed');
+		return progressing('the Job is suspended and will not run until resumed');
 	}
 
 	return (textAt(status, 'startTime') ?? '') === ''
-		? progressing('it has not begun')
-		: ready(joined(`it runs: ${count('succeeded')} of ${wanted} runs succeeded, ${count('active')} active`, count('failed') === 0 ? null : `${counted(count('failed'), 'pod')} failed so far, it gives up after ${counted((countAt(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`));
+		? progressing('the Job has not started')
+		: ready(joined(`running: ${count('succeeded')} of ${wanted} pods succeeded, ${count('active')} active`, count('failed') === 0 ? null : `${counted(count('failed'), 'pod')} failed so far, and the Job stops retrying after ${counted((countAt(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`));
 };

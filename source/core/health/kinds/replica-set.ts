@@ -3,7 +3,7 @@ import {counted} from '../../text/plural.ts';
 import {podsRefused, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** A ReplicaSet or ReplicationController by its counts, as kstatus does the first. */
+/** Applies the kstatus ReplicaSet rule to ReplicaSets and ReplicationControllers. */
 export const judgeReplicaSet: Judge = object => {
 	const refused = conditionWith(object, 'ReplicaFailure', 'True');
 	if (refused !== null) {
@@ -13,12 +13,12 @@ export const judgeReplicaSet: Judge = object => {
 	const status = statusOf(object);
 	const wanted = countAt(specOf(object), 'replicas') ?? 1;
 	const all = countAt(status, 'replicas') ?? 0;
-	for (const [key, word] of [['fullyLabeledReplicas', 'exist with its labels'], ['availableReplicas', 'are available'], ['readyReplicas', 'are ready']] as const) {
+	for (const [key, word] of [['fullyLabeledReplicas', 'are fully labeled'], ['availableReplicas', 'are available'], ['readyReplicas', 'are ready']] as const) {
 		const have = countAt(status, key) ?? 0;
 		if (wanted > have) {
 			return progressing(`${have} of ${wanted} replicas ${word}`);
 		}
 	}
 
-	return all > wanted ? progressing(`${counted(all - wanted, 'replica')} more than the ${wanted} that are wanted ${all - wanted === 1 ? 'is' : 'are'} still there`) : ready(wanted === 0 ? 'it is scaled to 0 replicas, so nothing runs' : `${wanted} of ${wanted} replicas are ready`);
+	return all > wanted ? progressing(`waiting for ${counted(all - wanted, 'extra replica')} to terminate (${all} current, ${wanted} desired)`) : ready(wanted === 0 ? 'scaled to 0 replicas' : `${wanted} of ${wanted} replicas are ready`);
 };

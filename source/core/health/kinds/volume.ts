@@ -3,14 +3,13 @@ import {specOf, statusOf} from '../read.ts';
 import {failed, progressing, ready} from '../words.ts';
 import type {Judge} from './judge.ts';
 
-/** A PersistentVolume by its phase. */
 export const judgeVolume: Judge = object => {
 	const status = statusOf(object);
 	const message = filledTextAt(status, 'message');
 	const claim = objectAt(specOf(object), 'claimRef');
 	switch (textAt(status, 'phase')) {
 		case 'Failed': {
-			return failed(`it could not be given back${message === null ? '' : `: ${message}`}`);
+			return failed(`the volume could not be reclaimed${message === null ? '' : `: ${message}`}`);
 		}
 
 		case 'Pending': {
@@ -18,7 +17,7 @@ export const judgeVolume: Judge = object => {
 		}
 
 		case 'Released': {
-			return ready(`its claim ${[textAt(claim, 'namespace'), textAt(claim, 'name')].filter(part => part !== null).join('/')} is gone, and no other can bind it`);
+			return ready(`PersistentVolumeClaim ${[textAt(claim, 'namespace'), textAt(claim, 'name')].filter(part => part !== null).join('/')} was deleted, and no other PVC can bind the released volume`);
 		}
 
 		default: {

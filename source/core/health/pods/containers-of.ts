@@ -5,13 +5,12 @@ import type {ContainerCase} from './judge-container.ts';
 
 type Role = {readonly list: string; readonly statuses: string; readonly title: string};
 
-/** Containers that run before the others, and sidecars that run beside them. */
+/** Includes sidecars, which are declared as init containers. */
 export const initRole: Role = {list: 'initContainers', statuses: 'initContainerStatuses', title: 'init container'};
 
-/** The containers that the pod is there for. */
 export const mainRole: Role = {list: 'containers', statuses: 'containerStatuses', title: 'container'};
 
-/** An init container that ended well is not started again, whatever the pod's policy is. */
+/** An init container that succeeded is never restarted, regardless of the pod's restart policy. */
 const restartsOf = (policy: string | null, isInit: boolean): ContainerCase['restarts'] => {
 	if (policy === 'Never') {
 		return 'never';
@@ -20,7 +19,7 @@ const restartsOf = (policy: string | null, isInit: boolean): ContainerCase['rest
 	return policy === 'OnFailure' || isInit ? 'on-failure' : 'always';
 };
 
-/** The containers of one role, each with its spec and its state; those that only one of the two lists names too. */
+/** Pairs container specs with their statuses, including containers that appear in only one of the two lists. */
 export const containersOf = (pod: ApiObject, {list, statuses, title}: Role, events: readonly EventRecord[], now: number | null): readonly ContainerCase[] => {
 	const spec = specOf(pod);
 	const states = objectsAt(statusOf(pod), statuses);
@@ -28,7 +27,7 @@ export const containersOf = (pod: ApiObject, {list, statuses, title}: Role, even
 	const names = [...new Set([...specs, ...states].map(entry => textAt(entry, 'name') ?? ''))];
 	return names.map(name => {
 		const own = specs.find(entry => textAt(entry, 'name') === name) ?? {};
-		// An init container with a policy of its own goes on running beside the others.
+		// An init container with `restartPolicy: Always` is a sidecar and keeps running.
 		const isSidecar = list === 'initContainers' && textAt(own, 'restartPolicy') === 'Always';
 		return {
 			name,

@@ -2,10 +2,10 @@ import {filledTextAt, objectAt, textAt, type ApiObject} from '../../object/api-v
 import {countAt, timeAt} from '../read.ts';
 import {tidy} from '../words.ts';
 
-/** What exit codes mean by the convention of shells: 126 and 127 of the program's start, above 128 the signal that ended it. */
+/** Shell conventions: 126 and 127 mean that the command could not start, and 128 + N means termination by signal N. */
 const meanings: ReadonlyMap<number, string> = new Map([
-	[126, 'its program cannot be executed'],
-	[127, 'its program was not found'],
+	[126, 'command not executable'],
+	[127, 'command not found'],
 	[132, 'SIGILL'],
 	[134, 'SIGABRT'],
 	[135, 'SIGBUS'],
@@ -18,7 +18,7 @@ const meanings: ReadonlyMap<number, string> = new Map([
 
 const plain = new Set(['Error', 'Completed', 'OOMKilled']);
 
-/** The last line of what the container left as its last words, of which a log may be a part. */
+/** A termination message can contain the tail of the log, so only its last line is used. */
 const lastLine = (message: string | null): string => tidy((message ?? '').trimEnd().split('\n').at(-1) ?? '');
 
 const lasted = (terminated: ApiObject): string => {
@@ -28,14 +28,13 @@ const lasted = (terminated: ApiObject): string => {
 
 const memoryLimit = (container: ApiObject): string => {
 	const limit = filledTextAt(objectAt(objectAt(container, 'resources'), 'limits'), 'memory');
-	return limit === null ? 'than it may' : `than its limit of ${limit}`;
+	return limit === null ? 'than allowed' : `than its limit of ${limit}`;
 };
 
 /**
-How a container ended, as the end of a sentence: `ended with exit code 1 after 3 s: cannot open /data`, `was killed for using more memory than its limit of 64Mi (OOMKilled, exit code 137)`.
-
-`terminated` is that part of a container's state; `container` is its part of the pod's spec.
-*/
+ * Describes a terminated container state as a phrase that follows the container name, such as `terminated with exit
+ * code 1 after 3 s: cannot open /data`. `container` is its entry in the pod spec.
+ */
 export const endingOf = (terminated: ApiObject, container: ApiObject): string => {
 	const code = countAt(terminated, 'exitCode') ?? 0;
 	const signal = countAt(terminated, 'signal') ?? 0;
@@ -46,5 +45,5 @@ export const endingOf = (terminated: ApiObject, container: ApiObject): string =>
 	}
 
 	const meaning = [meanings.get(code), plain.has(reason) ? '' : reason].filter(part => part !== undefined && part !== '').join(', ');
-	return `ended ${signal === 0 ? `with exit code ${code}` : `by signal ${signal}`}${meaning === '' ? '' : ` (${meaning})`}${lasted(terminated)}${line === '' ? '' : `: ${line}`}`;
+	return `terminated ${signal === 0 ? `with exit code ${code}` : `with signal ${signal}`}${meaning === '' ? '' : ` (${meaning})`}${lasted(terminated)}${line === '' ? '' : `: ${line}`}`;
 };

@@ -7,23 +7,23 @@ import {endingOf} from './ending.ts';
 import {imageReasons, imageTrouble} from './image-trouble.ts';
 import type {Trouble} from './trouble.ts';
 
-/** A container of a pod: what it is told to be, what it is now, and what is known about its pod. */
+/** The spec and status of a container, with the pod details needed to evaluate it. */
 export type ContainerCase = {
 	readonly name: string;
-	/** How sentences call it: `container web`, `init container migrate`. */
+	/** Label for messages, such as `container web` or `init container migrate`. */
 	readonly title: string;
 	readonly spec: ApiObject;
 	readonly status: ApiObject;
-	/** The warnings about its pod, the newest first. */
+	/** Warning events of the pod, newest first. */
 	readonly events: readonly EventRecord[];
-	/** When it is started again after it ended. */
+	/** The effective restart policy. */
 	readonly restarts: 'always' | 'on-failure' | 'never';
-	/** Whether the pod waits for its end rather than for its readiness. */
+	/** True for init containers that must run to completion, false for sidecars. */
 	readonly isInit: boolean;
 	readonly now: number | null;
 };
 
-/** The reasons by which the kubelet says that a container could not be made or begun, and whether that stays so. */
+/** Kubelet reasons for a container that could not be created or started. `sure` means that retrying cannot help. */
 const startReasons: ReadonlyMap<string, {readonly sure: boolean}> = new Map([
 	['CreateContainerConfigError', {sure: true}],
 	['CreateContainerError', {sure: false}],
@@ -35,13 +35,13 @@ const startReasons: ReadonlyMap<string, {readonly sure: boolean}> = new Map([
 	['ContainerCannotRun', {sure: false}],
 ]);
 
-/** How long after its last end a container that is ready again is worth a word, in milliseconds. */
+/** A crash within this window is reported even if the container is ready again. */
 const recent = 60 * 60 * 1000;
 
-/** Restarts from which on a container that is not ready counts as one that crashes again and again. */
+/** An unready container with at least this many restarts is treated as crash looping. */
 const oftenRestarted = 3;
 
-/** The newest failure of its probes, by the event that the kubelet writes: a state never tells it. */
+/** Probe failures appear only in kubelet events, never in the container status. */
 const probeTrouble = ({name, events}: ContainerCase, probes: RegExp): string | null => {
 	const found = events.find(({reason, message, container}) => reason === 'Unhealthy' && (container === null || container === name) && probes.test(message));
 	return found === undefined ? null : found.message.replace(/^[A-Z]/v, letter => letter.toLowerCase());
@@ -58,7 +58,7 @@ const judgeWaiting = (about: ContainerCase, waiting: ApiObject, last: ApiObject 
 
 	if (reason === 'CrashLoopBackOff') {
 		const ending = last === null ? null : `its last run ${endingOf(last, spec)}`;
-		return {...common, status: 'failed', sure: false, started: true, reason: joined(`${title} crashes again and again (${counted(restarts, 'restart')})${ending === null ? '' : `: ${ending}`}`, probeTrouble(about, killingProbe))};
+		return {...common, status: 'failed', sure: false, started: true, reason: joined(`${title} is in CrashLoopBackOff (${counted(restarts, 'restart')})${ending === null ? '' : `: ${ending}`}`, probeTrouble(about, killingProbe))};
 	}
 
 	const image = imageReasons.get(reason);
@@ -72,7 +72,7 @@ const judgeWaiting = (about: ContainerCase, waiting: ApiObject, last: ApiObject 
 	}
 
 	const isCreated = ['', 'ContainerCreating', 'PodInitializing'].includes(reason);
-	return {...common, status: 'progressing', sure: false, reason: `${title} ${isCreated ? 'is being created' : `waits (${reason})`}${message === '' ? '' : `: ${message}`}`};
+	return {...common, status: 'progressing', sure: false, reason: `${title} ${isCreated ? 'is being created' : `is waiting (${reason})`}${message === '' ? '' : `: ${message}`}`};
 };
 
 const judgeEnded = ({name, title, spec, status, restarts}: ContainerCase, ended: ApiObject): Trouble => {
@@ -85,14 +85,14 @@ const judgeEnded = ({name, title, spec, status, restarts}: ContainerCase, ended:
 		previous: false,
 		sure: false,
 		status: isFine ? 'ready' : 'failed',
-		reason: isFine ? null : joined(`${title} ${endingOf(ended, spec)}`, restarts === 'never' ? null : `it is started again${count === 0 ? '' : ` (${counted(count, 'restart')} so far)`}`),
+		reason: isFine ? null : joined(`${title} ${endingOf(ended, spec)}`, restarts === 'never' ? null : `it will be restarted${count === 0 ? '' : ` (${counted(count, 'restart')} so far)`}`),
 	};
 };
 
 const judgeRunning = (about: ContainerCase, last: ApiObject | null): Trouble => {
 	const {name, title, spec, status, isInit, now} = about;
 	const restarts = countAt(status, 'restartCount') ?? 0;
-	const ending = last === null ? null : `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the run before ${endingOf(last, spec)}`;
+	const ending = last === null ? null : `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${endingOf(last, spec)}`;
 	const common = {container: name, started: true, sure: false};
 
 	if (status['ready'] === true) {
@@ -104,7 +104,7 @@ const judgeRunning = (about: ContainerCase, last: ApiObject | null): Trouble => 
 	const isStarting = status['started'] === false && Object.hasOwn(spec, 'startupProbe');
 	const probe = probeTrouble(about, isStarting ? /^Startup probe/v : /^(?:Readiness|Liveness|Startup) probe/v);
 	const isCrashing = last !== null && restarts >= oftenRestarted && (countAt(last, 'exitCode') !== 0 || about.restarts === 'always');
-	return {...common, status: isCrashing ? 'failed' : 'progressing', previous: isCrashing, reason: joined(`${title} ${isInit ? 'is still running' : (isStarting ? 'is still starting' : 'runs and is not ready')}`, probe, ending)};
+	return {...common, status: isCrashing ? 'failed' : 'progressing', previous: isCrashing, reason: joined(`${title} ${isInit ? 'is still running' : (isStarting ? 'is still starting' : 'is running but not ready')}`, probe, ending)};
 };
 
 const partOf = (state: ApiObject, key: string): ApiObject | null => {
@@ -112,7 +112,10 @@ const partOf = (state: ApiObject, key: string): ApiObject | null => {
 	return Object.keys(part).length === 0 ? null : part;
 };
 
-/** What is wrong with one container, by its state, the end of its run before, and the events of its probes. One without any state is being created. */
+/**
+ * Evaluates a container from its state, last termination and probe events. A container without a state counts as being
+ * created.
+ */
 export const judgeContainer = (about: ContainerCase): Trouble => {
 	const state = objectAt(about.status, 'state');
 	const last = partOf(objectAt(about.status, 'lastState'), 'terminated');

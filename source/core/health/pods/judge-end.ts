@@ -4,7 +4,10 @@ import {joined, saying, tidy} from '../words.ts';
 import {judgeContainer, type ContainerCase} from './judge-container.ts';
 import {podTrouble, worstTrouble, type Trouble} from './trouble.ts';
 
-/** Why a pod ended in failure: what its node says (an eviction, a refusal), else the container that ended badly. */
+/**
+ * Explains a Failed pod from its status reason (such as an eviction or a kubelet rejection) and any container that
+ * exited with an error.
+ */
 export const judgeEnd = (pod: ApiObject, cases: readonly ContainerCase[]): Trouble & {readonly leftOver: boolean} => {
 	const status = statusOf(pod);
 	const disrupted = conditionWith(pod, 'DisruptionTarget', 'True');
@@ -15,7 +18,7 @@ export const judgeEnd = (pod: ApiObject, cases: readonly ContainerCase[]): Troub
 	const said = reason === '' ? null : saying(reason === 'Evicted' ? 'it was evicted' : 'it failed', {reason: reason === 'Evicted' ? '' : reason, message});
 	const reasons = joined(said, ended?.reason ?? null);
 	return {
-		...podTrouble('failed', reasons === '' ? 'it failed, and does not say why' : reasons),
+		...podTrouble('failed', reasons === '' ? 'it failed without reporting a reason' : reasons),
 		...(ended !== null && {container: ended.container, started: true}),
 		leftOver: isOfNode,
 	};

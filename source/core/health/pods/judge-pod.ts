@@ -9,37 +9,37 @@ import {judgeEnd} from './judge-end.ts';
 import {judgePlacing} from './judge-placing.ts';
 import {podTrouble, worstTrouble, type Trouble} from './trouble.ts';
 
-/** A pod's health, with what decides how much it says about its workload. */
+/** Pod health, with the details that determine how it affects the health of the workload. */
 export type JudgedPod = PodHealth & {
-	/** It stays so until somebody changes something. */
+	/** The failure is permanent and needs manual intervention. */
 	readonly sure: boolean;
-	/** It goes, or ended for a reason of its node, and its controller makes another in its place. */
+	/** The pod is terminating or was disrupted by its node, so its controller will replace it. */
 	readonly leftOver: boolean;
-	/** Whether it is of the newest revision; null where nobody can tell. */
+	/** Whether the pod belongs to the latest revision, or null if unknown. */
 	readonly current: boolean | null;
-	/** Milliseconds since the epoch; null where it does not say. */
+	/** Creation time in milliseconds since the epoch, or null if missing. */
 	readonly created: number | null;
 };
 
-/** A sidecar is passed once it has started, an init container once it ended well. */
+/** Initialization continues once a sidecar has started or an init container has succeeded. */
 const isPassed = ({status, isInit}: ContainerCase): boolean => isInit
 	? countAt(objectAt(objectAt(status, 'state'), 'terminated'), 'exitCode') === 0
 	: status['started'] === true;
 
-/** The init container that the pod is at, since they run one after the other; null when it is past them. */
+/** Init containers run in order, so only the first unfinished one is evaluated. Returns null if all have finished. */
 const judgeInit = (cases: readonly ContainerCase[]): Trouble | null => {
 	const at = cases.find(about => !isPassed(about));
 	return at === undefined ? null : judgeContainer(at);
 };
 
-/** Warnings of the kubelet while a container waits to be made: its volumes, its network. */
+/** Adds kubelet warnings about volumes or networking to a container that is waiting to be created. */
 const judgeMaking = (trouble: Trouble, events: readonly EventRecord[]): Trouble => {
 	const found = events.find(({reason}) => /^Failed(?:Mount|AttachVolume|MapVolume|CreatePodSandBox|PrepareDynamicResources)|^NetworkNotReady/v.test(reason));
 	if (found === undefined) {
 		return trouble;
 	}
 
-	// What is missing stays missing until somebody makes it; the rest may come with the next try.
+	// A missing volume source must be created by someone. Other errors may clear on retry.
 	const isMissing = /not found|non-existent|doesn't exist|does not exist/iv.test(found.message) && found.reason === 'FailedMount';
 	return {...trouble, status: isMissing ? 'failed' : trouble.status, sure: isMissing, reason: `${trouble.reason ?? ''}; ${saying('', found)}`};
 };
@@ -52,7 +52,7 @@ const judgeNotReady = (pod: ApiObject): Trouble | null => {
 
 	const node = filledTextAt(specOf(pod), 'nodeName');
 	const isSilent = condition.reason === '' && condition.message === '' && node !== null;
-	return podTrouble('progressing', isSilent ? `its containers were ready and it is not: its node ${node} may not answer` : saying('its containers are ready and it is not', condition));
+	return podTrouble('progressing', isSilent ? `the pod is not ready although its containers were: node ${node} may be unreachable` : saying('the containers are ready but the pod is not', condition));
 };
 
 const judgeLiving = (pod: ApiObject, init: readonly ContainerCase[], main: readonly ContainerCase[], now: number | null): Trouble => {
@@ -63,7 +63,7 @@ const judgeLiving = (pod: ApiObject, init: readonly ContainerCase[], main: reado
 
 	const events = main[0]?.events ?? [];
 	const atInit = conditionWith(pod, 'Initialized', 'True') === null ? judgeInit(init) : null;
-	const trouble = atInit ?? worstTrouble([...main, ...init.filter(({isInit}) => !isInit)].map(about => judgeContainer(about))) ?? podTrouble('progressing', 'its containers are not known yet');
+	const trouble = atInit ?? worstTrouble([...main, ...init.filter(({isInit}) => !isInit)].map(about => judgeContainer(about))) ?? podTrouble('progressing', 'no container status has been reported yet');
 	if (trouble.status === 'progressing' && !trouble.started) {
 		return judgeMaking(trouble, events);
 	}
@@ -89,14 +89,14 @@ const judgePhase = (pod: ApiObject, events: readonly EventRecord[], now: number 
 		return {...podTrouble('progressing', saying('it is being deleted', said)), leftOver: true};
 	}
 
-	return phase === 'Unknown' ? podTrouble('unknown', 'its node does not answer') : judgeLiving(pod, init, main, now);
+	return phase === 'Unknown' ? podTrouble('unknown', 'its node is unreachable') : judgeLiving(pod, init, main, now);
 };
 
 /**
-What a pod does and why it does not, from its status and the warnings about it (the newest first).
-
-Unlike kstatus, which names only crash loops and pods without a node, everything that the kubelet reports counts: images, missing configuration, ends, init containers, volumes. `now` is milliseconds since the epoch.
-*/
+ * Evaluates a pod from its status and warning events (newest first). `now` is in milliseconds since the epoch.
+ * kstatus detects only crash loops and unschedulable pods. This also covers image pulls, missing configuration,
+ * terminations, init containers and volumes.
+ */
 export const judgePod = (pod: ApiObject, events: readonly EventRecord[], now: number | null): JudgedPod => {
 	const metadata = objectAt(pod, 'metadata');
 	const status = statusOf(pod);

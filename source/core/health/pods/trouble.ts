@@ -1,10 +1,10 @@
 import type {HealthWord} from '../types.ts';
 
 /**
-What is wrong with a pod.
-
-`sure` says that it stays so until somebody changes something (a missing Secret, an invalid image name); otherwise the node goes on trying, and it is likely alone.
-*/
+ * The status of a pod or container and its cause.
+ * `sure` marks a permanent failure, such as a missing Secret or an invalid image name. Otherwise a kubelet retry may
+ * still succeed.
+ */
 export type Trouble = {
 	readonly status: HealthWord;
 	readonly sure: boolean;
@@ -14,14 +14,13 @@ export type Trouble = {
 	readonly previous: boolean;
 };
 
-/** A trouble that no container is in. */
+/** Creates a diagnosis that is not tied to a container. */
 export const podTrouble = (status: HealthWord, reason: string | null, sure = false): Trouble => ({status, sure, reason, container: null, started: false, previous: false});
 
-/** The worse ones first. */
+/** Higher is worse. */
 export const badness = ({status, sure, reason}: Pick<Trouble, 'status' | 'sure' | 'reason'>): number => {
 	const rank: Readonly<Record<HealthWord, number>> = {failed: 4, unknown: 3, progressing: 2, ready: 0};
 	return rank[status] + (sure ? 1 : 0) + (status === 'ready' && reason !== null ? 1 : 0);
 };
 
-/** The worst of several; null for none. */
 export const worstTrouble = (troubles: readonly Trouble[]): Trouble | null => troubles.toSorted((one, other) => badness(other) - badness(one))[0] ?? null;
