@@ -1,2 +1,4 @@
-/** How sure a verdict is. `cannot-tell` recommends nothing, and says what would settle it. */
+/**
+ * How certain a diagnosis is. A `cannot-tell` finding makes no recommendation and lists the missing evidence instead.
+ */
 export type Confidence = 'certain' | 'likely' | 'cannot-tell';

@@ -1,7 +1,7 @@
 import {isReleaseName} from '../command/valid-name.ts';
 import type {About} from './types.ts';
 
-/** Flags of Helm that take no value, of both majors; every other one takes the next word unless it has an equals sign. */
+/** Helm 3 and Helm 4 flags that take no value. Any other flag consumes the next argument unless it contains `=`. */
 const switches: ReadonlySet<string> = new Set([
 	'-i',
 	'-g',
@@ -68,7 +68,7 @@ const positionals = (words: readonly string[]): readonly string[] => {
 
 const bare = (word: string): string => word.replaceAll(/^["']|["',;]$/gv, '');
 
-/** The release that a command line of Helm in a log is for. A name out of a variable is none. */
+/** Extracts the release from a logged Helm command. Unexpanded variables are ignored. */
 export const aboutOfCommand = (text: string): About | null => {
 	const match = command.exec(text);
 	if (match === null) {
@@ -84,7 +84,7 @@ export const aboutOfCommand = (text: string): About | null => {
 
 const named = /\bRelease\s+"(?<missing>[^\s"]{1,63})"\s+does\s+not\s+exist|\b(?:Upgrading|Installing)\s+release=(?<release>[^\s,]{1,63})(?:,\s+chart=[^\s,]{1,300})?(?:,\s+namespace=(?<namespace>[^\s,]{1,63}))?|\bprocessing\s+release\s+"?(?<processed>[^\s":]{1,63})/v;
 
-/** The release that Helm or helmfile says it works on. */
+/** Extracts the release from a Helm or helmfile progress message. */
 export const aboutOfLine = (text: string): About | null => {
 	const groups = named.exec(text)?.groups;
 	const release = groups?.['missing'] ?? groups?.['release'] ?? groups?.['processed'] ?? '';
@@ -93,11 +93,14 @@ export const aboutOfLine = (text: string): About | null => {
 
 const terraformId = /\b(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}):\s[^\[]{1,100}\[id=(?<release>[^\s,\]]{1,63})/v;
 
-/** The release behind an address of Terraform, as its progress lines tell it; the address alone is a name of the configuration. */
+/**
+ * Maps a Terraform resource address to its release name, using the ID in a progress line. The address itself need not
+ * match the release name.
+ */
 export const releaseOfAddress = (text: string): readonly [address: string, release: string] | null => {
 	const groups = terraformId.exec(text)?.groups;
 	return groups !== undefined && isReleaseName(groups['release']!) ? [groups['address']!, groups['release']!] : null;
 };
 
-/** The address that Terraform names below an error. */
+/** Parses the `with helm_release.NAME,` line that Terraform prints below an error. */
 export const addressBelow = (text: string): string | null => /^with\s+(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}),$/v.exec(text)?.groups?.['address'] ?? null;

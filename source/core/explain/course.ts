@@ -6,31 +6,32 @@ import type {Hit} from './scan.ts';
 import type {About, Piece} from './types.ts';
 import {contextOf} from './vocabulary.ts';
 
-/** How far below an error Terraform names its resource. */
+/** Terraform prints the resource address within this many lines after an error. */
 const below = 8;
 
-/** As many commands of a log are remembered. */
 const mostCommands = 1000;
 
-/** What lines that are no faults say: which release is worked on from there, and where a run ended well. */
+/** Uses the non-error lines of a log to track the current release and the last successful operation. */
 export type Course = {
-	/** Learns from a text of the context. */
+	/** Records a matched command, progress line or success message. */
 	readonly learn: (pieces: Pieces, hit: Hit) => void;
-	/** Adds to a fault what stands around its message: the release, where it names none, and the namespace that the same release was given elsewhere. */
+	/** Fills in the missing release and namespace of an error from the surrounding log. */
 	readonly complete: (fault: Fault, about: About | null) => Fault;
-	/** Who a message is about that does not say it: its entry's fields, the resource that Terraform names below, the last command before it. */
+	/**
+	 * Infers the release of a message from the Terraform address below it, its structured fields or the preceding Helm
+	 * command.
+	 */
 	readonly aboutAt: (pieces: Pieces, message: Message) => About | null;
-	/** The last piece that says that a run ended well; null for none. */
+	/** The segment index of the last success message, or null if there is none. */
 	readonly succeeded: () => number | null;
 };
 
-/** The pieces from one number to another, which is not among them. */
+/** `to` is exclusive. */
 const range = (pieces: Pieces, from: number, to: number): readonly Piece[] => Array.from({length: to - from}, (_, index) => pieces.at(from + index)).filter(piece => piece !== undefined);
 
-/** A command may go on in the next lines. */
+/** A command can span several lines. */
 const commandLines = 4;
 
-/** Begins to follow a log. */
 export const createCourse = (): Course => {
 	const named: Array<{readonly piece: number; readonly about: About}> = [];
 	const addresses = new Map<string, string>();

@@ -9,25 +9,24 @@ import {createPieces, type Pieces} from './pieces.ts';
 import type {ExplainFinding} from './types.ts';
 import {contextOf, scan} from './vocabulary.ts';
 
-/** So many different faults are kept; a log that tells of more is a log of something else. */
+/** Analysis stops at this limit. A log with more distinct errors is unlikely to come from a deployment. */
 const mostFaults = 2000;
 
-/** So many characters around hits are put together and read as wrapped text; behind that each line stands for itself, so that no log takes forever. */
+/**
+ * Bounds the run time: once this many characters have been unwrapped, the remaining lines are analyzed individually.
+ */
 const mostWrapped = 10_000_000;
 
-/** So many messages are remembered with what they say, since logs repeat themselves. */
+/** Logs are repetitive, so results are cached by message text. */
 const remembered = 5000;
 
-/** Hits between two steps. */
 const breath = 20;
 
-/** The most characters of a message that a finding holds. */
 const mostText = 4000;
 
-/** Whether a place of the log comes before another. */
 const isBefore = (a: Position, b: Position): boolean => a.piece < b.piece || (a.piece === b.piece && a.column < b.column);
 
-/** A quote at the end that nothing opens, left over where an entry was cut. */
+/** Removes an unmatched trailing quote left by a truncated entry, and limits the length. */
 const trimmed = (text: string): string => {
 	const end = text.trim().replace(/"[\s,\]\}]{0,20}$/v, match => (text.match(/"/gv)?.length ?? 0) % 2 === 1 ? '' : match);
 	return end.length > mostText ? `${end.slice(0, mostText)}…` : end;
@@ -51,7 +50,6 @@ const draftsOf = ({message, faults}: Reading, pieces: Pieces, course: Course): r
 	});
 };
 
-/** Judges messages, each text once as long as it is remembered. */
 const createJudge = (): ((text: string) => readonly Fault[]) => {
 	const cache = new Map<string, readonly Fault[]>();
 	return text => {
@@ -65,14 +63,13 @@ const createJudge = (): ((text: string) => readonly Fault[]) => {
 	};
 };
 
-/** What a log tells. `isWhole` is false where it told of so many faults that the rest was not looked at. */
+/** `isWhole` is false if analysis stopped early because the log has too many distinct errors. */
 export type ExplainedLog = {readonly findings: readonly ExplainFinding[]; readonly isWhole: boolean; readonly lines: number};
 
 /**
-The same as `explainLog`, in parts: a long log takes seconds, in which the caller may want to do something else.
-
-@yields The line that has been read.
-*/
+ * Incremental version of `explainLog`. A long log takes seconds, so this lets the caller do other work in between.
+ * @yields The number of the last line read.
+ */
 export function * explainSteps(log: string): Generator<number, ExplainedLog> {
 	const pieces = createPieces(cleanLog(log));
 	const course = createCourse();
@@ -83,7 +80,10 @@ export function * explainSteps(log: string): Generator<number, ExplainedLog> {
 	let seen = 0;
 	let covered: Position = {piece: -1, column: 0};
 
-	/** Keeps each fault once, with the first line; one that a healthy run prints too once more after each success. */
+	/**
+	 * Keeps the first occurrence of each error. Messages that healthy runs also print are recorded again after each
+	 * success.
+	 */
 	const keep = (found: Reading): void => {
 		for (const draft of draftsOf(found, pieces, course)) {
 			const {row, release, namespace, object, path, manager, isWeak} = draft;
@@ -129,10 +129,10 @@ export function * explainSteps(log: string): Generator<number, ExplainedLog> {
 }
 
 /**
-Finds the faults of Helm releases that a log tells of: of Helm itself, of a CI runner, Terraform, Argo CD, Flux or the API server, whatever stands around their messages.
-
-Needs no cluster. A fault that is told more than once is one finding; causes come before their consequences. Time and memory grow with the log alone.
-*/
+ * Finds Helm release errors in output from Helm, CI runners, Terraform, Argo CD, Flux or the API server.
+ * Needs no cluster. Repeated errors become one finding, and causes are listed before their consequences. Time and
+ * memory depend only on the size of the log.
+ */
 export const explainLog = (log: string): readonly ExplainFinding[] => {
 	const steps = explainSteps(log);
 	for (;;) {

@@ -5,7 +5,7 @@ import {objectFragments} from './fragments/object.ts';
 import {ownerFragments} from './fragments/owner.ts';
 import type {Fragment} from './types.ts';
 
-/** Every text of Helm 3, Helm 4 and the API server that means a row of the runbook. Where two fit one text equally well, the first counts. */
+/** All Helm 3, Helm 4 and API server messages that map to a runbook rule. If two match equally well, the first wins. */
 export const fragments: readonly Fragment[] = [
 	...clusterFragments,
 	...ownerFragments,

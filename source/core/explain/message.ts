@@ -3,35 +3,41 @@ import type {Pieces} from './pieces.ts';
 import {byLook, type Joint} from './joints.ts';
 import {anyWidths, breakBefore, narrow, type Break, type Widths} from './wrapping.ts';
 
-/** A text around a hit, as one string, with the place of the hit in it. */
+/** The log text around a match, joined into one string. */
 export type Message = {
 	readonly text: string;
-	/** Where the hit begins in the text. */
+	/** The offset of the match in `text`. */
 	readonly from: number;
-	/** The piece that a place of the text is from. */
+	/** Maps an offset in `text` to the index of its log segment. */
 	readonly pieceAt: (place: number) => number;
-	/** The first and the last piece of it. */
+	/** The indexes of the first and last segments. */
 	readonly first: number;
 	readonly last: number;
-	/** Whether its breaks were undone as they look, or it has none: then a longer name is a whole one. */
+	/**
+	 * True if the message was not wrapped or was rejoined in the inferred way. Only then is a longer name trusted to be
+	 * more complete.
+	 */
 	readonly isLikely: boolean;
-	/** The last place of the log that it holds. */
+	/** The log position where the message ends. */
 	readonly end: Position;
 };
 
-/** The range of pieces of one message and how each follows the one before it. */
+/** The segments of one message and the type of line break before each. */
 type Range = {readonly first: number; readonly last: number; readonly breaks: ReadonlyMap<number, Break>; readonly wraps: number};
 
 const mostPieces = 60;
 const mostCharacters = 8000;
 
-/** Grows a range from the hit in both directions, over the lines of the message and, when asked to, over wrapped ones; not before `floor`. */
+/**
+ * Extends a match in both directions to the whole message, but not before `minSegmentIndex`. Optionally includes
+ * wrapped lines.
+ */
 const grow = (pieces: Pieces, {from, to}: Hit, {floor, overWraps}: {readonly floor: number; readonly overWraps: boolean}): Range => {
 	const breaks = new Map<number, Break>();
 	let widths: Widths = anyWidths;
 	let wraps = 0;
 
-	/** Whether the piece `at` goes on with the message of the piece before it; keeps how. */
+	/** Checks whether a segment continues the previous one, and records the type of break. */
 	const joins = (at: number, mayWrap: boolean): boolean => {
 		const how = breakBefore(pieces, at);
 		const narrowed: Widths | null = (how === 'wrap' || how === 'either') && mayWrap ? narrow(widths, pieces.at(at - 1)!, pieces.at(at)!) : null;
@@ -46,7 +52,7 @@ const grow = (pieces: Pieces, {from, to}: Hit, {floor, overWraps}: {readonly flo
 	};
 
 	for (let at = from.piece + 1; at <= to.piece; at++) {
-		// The hit itself goes over this break, so there is one message whatever the widths say.
+		// The match spans this break, so the lines belong together regardless of their widths.
 		if (joins(at, true)) {
 			continue;
 		}
@@ -72,7 +78,7 @@ const grow = (pieces: Pieces, {from, to}: Hit, {floor, overWraps}: {readonly flo
 
 const half = mostCharacters / 2;
 
-/** Joins the pieces of a range into one text, cut to what can be looked at around the hit. */
+/** Joins the segments and truncates the result to a window around the match. */
 const join = (pieces: Pieces, {first, last, breaks}: Range, {from}: Hit, {between, isLikely}: {readonly between: Joint; readonly isLikely: boolean}): Message => {
 	let text = '';
 	const starts: number[] = [];
@@ -101,7 +107,7 @@ const join = (pieces: Pieces, {first, last, breaks}: Range, {from}: Hit, {betwee
 	};
 };
 
-/** The broken lines of a range, and the first space that all lines of it have. */
+/** Returns the widths of the wrapped lines and their common indentation. */
 const wrapsOf = (pieces: Pieces, {first, last, breaks}: Range): {readonly widths: readonly number[]; readonly lead: number} => {
 	const widths: number[] = [];
 	let {lead} = (pieces.at(first)!);
@@ -125,10 +131,10 @@ const joinsOf = (pieces: Pieces, range: Range, hit: Hit): readonly Message[] => 
 };
 
 /**
-The readings of the text around a hit, the plainest first: the hit's own lines, then, where lines around look wrapped, the whole with the breaks undone in each way that they may have come about.
-
-A message does not begin before the piece `floor`. Without `overWraps` only a hit that is itself wrapped is put together.
-*/
+ * Builds the possible reconstructions of a message, simplest first: the matched lines, then each way of rejoining
+ * neighboring lines that look wrapped.
+ * No candidate starts before the segment `floor`. If `overWraps` is false, only breaks inside the match are rejoined.
+ */
 export const messagesOf = (pieces: Pieces, hit: Hit, {floor, overWraps}: {readonly floor: number; readonly overWraps: boolean}): readonly Message[] => {
 	const near = grow(pieces, hit, {floor, overWraps: false});
 	const far = overWraps ? grow(pieces, hit, {floor, overWraps}) : near;

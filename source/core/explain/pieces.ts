@@ -1,19 +1,18 @@
 import type {Piece} from './types.ts';
 
-/** The pieces of a log by their number, cleaned when they are asked for and forgotten some hundreds later, so that memory does not grow with the log. */
+/** A lazily filled ring buffer of log segments, so that memory use does not grow with the log. */
 export type Pieces = {
-	/** Undefined before the first, behind the last, and for one that is too long ago. */
+	/** Returns undefined if the index is out of range or the segment has been evicted. */
 	readonly at: (index: number) => Piece | undefined;
-	/** The line of the input that was read last. */
+	/** The number of the last input line read. */
 	readonly line: () => number;
-	/** The texts of all pieces, one after the other. */
+	/** Iterates over the text of every segment. */
 	readonly texts: () => Generator<string, void>;
 };
 
-/** More than a message has lines, before and after. A power of two. */
+/** A power of two, large enough for the longest message on either side of a match. */
 const memory = 512;
 
-/** Makes the pieces of a log out of what cleaning gives. */
 export const createPieces = (cleaned: Iterator<Piece, void>): Pieces => {
 	const ring: Piece[] = [];
 	let count = 0;

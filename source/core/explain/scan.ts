@@ -1,30 +1,31 @@
-/** The characters that do not count: white space, which wrapping changes, and quotes, which each tool sets its own way. */
+/** Matching ignores whitespace, which wrapping changes, and quoting, which differs between tools. */
 const isSkipped = (code: number): boolean => code <= 0x20 || code === 0x22 || code === 0x27 || code === 0x5C || code === 0x60 || code === 0xA0 || (code >= 0x20_18 && code <= 0x20_1D);
 
 const lower = (code: number): number => code >= 0x41 && code <= 0x5A ? code + 0x20 : code;
 
 const codesOf = (literal: string): readonly number[] => [...literal].map(character => lower(character.codePointAt(0)!)).filter(code => !isSkipped(code));
 
-/** Where a literal was found: its number, and the place of its first and last character as piece and column. */
+/** The index of a matched literal, and the positions of its first and last characters. */
 export type Hit = {readonly literal: number; readonly from: Position; readonly to: Position};
 
 export type Position = {readonly piece: number; readonly column: number};
 
-/** Finds literals in texts that follow each other as if they were one. Null is a breath: so many texts were looked at. */
+/**
+ * Searches a sequence of strings as if they were concatenated. Periodically yields null so that the caller can pause.
+ */
 export type Scanner = (texts: Iterable<string>) => Generator<Hit | null, void>;
 
-/** Texts between two breaths. */
 const breath = 1000;
 
 type Automaton = {
 	readonly classes: Uint8Array;
 	readonly width: number;
 	readonly next: Int32Array;
-	/** For each state the literals that end there, its own and those of its suffixes. */
+	/** For each state, the literals that end there, including those reached through suffix links. */
 	readonly ends: ReadonlyArray<readonly number[]>;
 };
 
-/** A number for each character that a literal has, zero for all others, and how many numbers there are. */
+/** Numbers each character used by a literal and maps all others to 0. `width` is the size of this alphabet. */
 const classesOf = (literals: ReadonlyArray<readonly number[]>): {readonly classes: Uint8Array; readonly width: number} => {
 	const classes = new Uint8Array(128);
 	const codes = [...new Set(literals.flat())];
@@ -35,7 +36,7 @@ const classesOf = (literals: ReadonlyArray<readonly number[]>): {readonly classe
 	return {classes, width: codes.length + 1};
 };
 
-/** The states of Aho and Corasick as one table, so that each character costs one look, whatever is looked for. */
+/** Builds an Aho-Corasick transition table, so each character costs one lookup regardless of the number of literals. */
 const build = (literals: ReadonlyArray<readonly number[]>): Automaton => {
 	const {classes, width} = classesOf(literals);
 	const next = new Int32Array((literals.flat().length + 1) * width);
@@ -80,22 +81,21 @@ const build = (literals: ReadonlyArray<readonly number[]>): Automaton => {
 	return {classes, width, next, ends};
 };
 
-/** The longest literal is shorter, so this many characters are remembered. A power of two. */
+/** A power of two that exceeds the length of the longest literal. */
 const memory = 256;
 
 /**
-Makes a scanner for literals of ASCII, each at most 255 characters long.
-
-It gives every place where one of them stands, whatever the case, the white space and the quotes in it, also where it goes on in the next text. The time is linear in the texts.
-*/
+ * Creates a linear-time scanner for ASCII literals of up to 255 characters.
+ * Matching ignores case, whitespace and quotes, and a match can span consecutive strings.
+ */
 export const createScanner = (literals: readonly string[]): Scanner => {
 	const coded = literals.map(literal => codesOf(literal));
 	const {classes, width, next, ends} = build(coded);
 
-	/** Where the walk is: the state, how many characters it has seen, and where the last of them stand. */
+	/** Tracks the automaton state, the character count and the positions of recent characters. */
 	const walk = () => ({state: 0, count: 0, pieces: new Int32Array(memory), columns: new Int32Array(memory)});
 
-	/** Takes one character, and gives the literals that end with it. */
+	/** Consumes one character and returns the literals that end with it. */
 	const step = (now: ReturnType<typeof walk>, code: number, {piece, column}: Position): readonly number[] => {
 		const symbol = code < 128 ? classes[lower(code)]! : 0;
 		now.state = symbol === 0 ? 0 : next[(now.state * width) + symbol]!;

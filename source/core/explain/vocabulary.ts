@@ -2,7 +2,7 @@ import {fragments} from './fragments.ts';
 import {createScanner, type Scanner} from './scan.ts';
 import type {Fragment} from './types.ts';
 
-/** Texts that say which release a log is about, or that a run ended well. */
+/** Strings that identify the current release or report a successful operation. */
 export const contextLiterals = {
 	success: ['happy helming!', 'status: deployed', 'helm upgrade succeeded', 'helm install succeeded', 'rollback was a success'],
 	command: ['helm --', 'helm -n', 'helm upgrade', 'helm install', 'helm rollback', 'helm uninstall', 'helm delete', 'helm test', 'helm status', 'helm history', 'helm_v3 upgrade', 'helm_v3 install', 'helm3 upgrade', 'helm3 install', 'helm3 rollback', 'helm3 uninstall'],
@@ -15,11 +15,11 @@ export type ContextKind = keyof typeof contextLiterals;
 const ofFragments = [...new Set(fragments.flatMap(({find}) => find))];
 const ofContext = Object.entries(contextLiterals).flatMap(([kind, literals]) => literals.map(literal => [literal, kind as ContextKind] as const));
 
-/** The fragments that a literal belongs to, by its number; none for one of the context. */
+/** Empty for context literals. */
 export const fragmentsOf: ReadonlyArray<readonly Fragment[]> = [...ofFragments.map(literal => fragments.filter(({find}) => find.includes(literal))), ...ofContext.map(() => [])];
 
-/** What kind of context a literal tells of, by its number; null for a fragment's. */
+/** Null for literals that belong to an error signature. */
 export const contextOf: ReadonlyArray<ContextKind | null> = [...ofFragments.map(() => null), ...ofContext.map(([, kind]) => kind)];
 
-/** Finds all of them at once. */
+/** Finds all error and context literals in a single pass. */
 export const scan: Scanner = createScanner([...ofFragments, ...ofContext.map(([literal]) => literal)]);

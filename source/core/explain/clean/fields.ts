@@ -1,25 +1,25 @@
 import type {JsonValue} from '../../record/types.ts';
 import type {About} from '../types.ts';
 
-/** The texts that an entry of a structured log holds, and the release that its fields name. */
+/** The message strings of a structured log entry, and the release named in its fields. */
 export type Entry = {readonly texts: readonly string[]; readonly about: About | null};
 
 type Field = readonly [name: string, value: string];
 
-/** Fields that say when and where the line was written. */
+/** Logger metadata that is never part of an error message. */
 const placeFields: ReadonlySet<string> = new Set(['level', 'lvl', 'severity', 'time', 'ts', 'timestamp', 't', '@timestamp', 'caller', 'logger', 'source', 'file', 'line', 'pid', 'stacktrace', 'stack', 'reconcileID', 'revision', 'v']);
 
 const messageFields: ReadonlySet<string> = new Set(['msg', 'message', 'Message', '@message']);
 
 const isText = (value: string): boolean => value.length > 7 && /[\s:]/v.test(value);
 
-/** What `HelmRelease` objects and Helm 4's own lines say about the release. A `name` of anything else is no release. */
+/** A plain `name` field identifies a release only in Flux HelmRelease entries and in Helm 4's own log lines. */
 const aboutOf = (fields: readonly Field[]): About | null => {
 	const value = (...names: readonly string[]): string | null => fields.find(([name]) => names.includes(name))?.[1] ?? null;
 	const isFlux = fields.some(([name, text]) => (name === 'controller' || name === 'controllerKind') && text.toLowerCase() === 'helmrelease');
 	const isHelm = /^(?:upgrade|install|uninstall|rollback)(?:ation)? failed$/v.test(value('msg') ?? '');
 	const release = value('HelmRelease.name', 'releaseName', 'release_name', 'helm_release', 'release', 'release.name') ?? (isFlux || isHelm ? value('name') : null);
-	// Argo CD names the resource that its line is about; which release it is of it does not know.
+	// Argo CD logs the affected resource but does not know its Helm release.
 	if (release === null) {
 		return fields.some(([name]) => name === 'application') && fields.some(([name]) => name === 'kind') ? {release: null, namespace: value('namespace')} : null;
 	}
@@ -32,13 +32,13 @@ const entryOf = (fields: readonly Field[]): Entry => {
 	const others = fields.filter(([name]) => !messageFields.has(name) && !placeFields.has(name));
 	const words = others.filter(([, value]) => !isText(value)).map(([name, value]) => `${name}=${value}`).join(' ');
 	const longer = others.map(([, value]) => value).filter(value => isText(value));
-	// What a controller of something else met on its way is told with it.
+	// Keep the fields of a non-Helm controller's entry together, so that its error is matched in context.
 	if (fields.some(([name]) => name === 'reconcileID') && !fields.some(([name, value]) => name.startsWith('controller') && /helm/iv.test(value))) {
 		return {texts: [[message, words, ...longer].join(' ')], about: null};
 	}
 
 	return {
-		// A plain message and its fields are one sentence: `waiting for resource kind=Rollout`.
+		// A simple message and its short fields form one sentence: `waiting for resource kind=Rollout`.
 		texts: [...(/^\s|[\n\\\{]/v.test(message) ? [message, words] : [`${message} ${words}`.trim()]), ...longer],
 		about: aboutOf(fields),
 	};
@@ -47,10 +47,10 @@ const entryOf = (fields: readonly Field[]): Entry => {
 const pair = /([\w\-.@]{1,60})=(?:"((?:[^"\\]|\\.)*)(?:"|$)|((?![&\\])\S*))\s*/vy;
 
 /**
-Reads a line of `key=value` pairs, as Helm 4, Flux, Argo CD and Terraform's helpers write them. Null where the line is none or has no message.
-
-A value that is cut off by wrapping goes to the end of the line. Values keep their escapes.
-*/
+ * Parses `key=value` pairs as logged by Helm 4, Flux, Argo CD and Terraform tooling. Returns null if the line is not
+ * logfmt or has no message.
+ * An unterminated value extends to the end of the line. Escapes are not decoded.
+ */
 export const readLogfmt = (line: string): Entry | null => {
 	if (!/^[\w\-.@]{1,60}=/v.test(line)) {
 		return null;
@@ -73,7 +73,6 @@ export const readLogfmt = (line: string): Entry | null => {
 		: null;
 };
 
-/** The most texts that one entry is asked for. */
 const mostFields = 200;
 
 const flatten = (value: JsonValue, name: string, into: Field[], depth: number): void => {
@@ -91,7 +90,9 @@ const flatten = (value: JsonValue, name: string, into: Field[], depth: number): 
 	}
 };
 
-/** Reads a line that is one JSON object. Null where it is none; a wrapped or cut one is text for the caller. */
+/**
+ * Returns null unless the line is one complete JSON object. The caller treats wrapped or truncated JSON as plain text.
+ */
 export const readJsonLine = (line: string): Entry | null => {
 	if (!line.startsWith('{') || !line.endsWith('}')) {
 		return null;

@@ -1,6 +1,6 @@
 import type {Opening} from '../types.ts';
 
-/** What tools put in front of a line, and whether it says that an entry begins there. */
+/** A prefix that tools add to log lines. `opens` is set if it signals the start of a new entry. */
 type Prefix = {readonly pattern: RegExp; readonly opens: Opening | null};
 
 const iso = String.raw`\d{4}[\-\/]\d\d[\-\/]\d\d[ T]\d\d:\d\d(?::\d\d)?(?:[,.]\d{1,9})?(?: ?(?:Z|UTC|GMT|[+\-]\d\d:?\d\d)){0,2}`;
@@ -8,30 +8,31 @@ const clock = String.raw`\d\d:\d\d:\d\d(?:[,.]\d{1,9})?`;
 const level = 'ERROR|ERRO|ERR|WARNING|WARN|INFO|DEBUG|DEBU|FATAL|FATA|TRACE|NOTICE|CRITICAL|SEVERE';
 
 const prefixes: readonly Prefix[] = [
-	// Indentation, boxes of Terraform, quotes of mails and issues.
+	// Indentation, Terraform box drawing, and quoting in emails and issues.
 	{pattern: /[\s>\|─━│┃┌└├╎╭╯╰╵╷]+/vy, opens: null},
-	// Times in brackets or not, as Docker, CI runners and loggers write them; after it GitLab's stream marks or the container runtime's.
+	// Timestamps from Docker, CI runners and loggers, optionally followed by a GitLab or container runtime stream
+	// marker.
 	{pattern: new RegExp(String.raw`[\(\[]?(?:${iso}|${clock})[\)\]]?(?=\s|$|[,:;\]\|]|[A-Z]{2})[,:;]?(?:\s+\d\d[EO]\+?)?(?:\s+(?:stdout|stderr) [FP](?=\s))?`, 'vy'), opens: null},
-	// The system log's head.
+	// The syslog header.
 	{pattern: new RegExp(String.raw`[A-Z][a-z]{2} [\d ]\d ${clock}(?: [\w\-.]{1,60} [\w\-.\/]{1,60}(?:\[\d{1,9}\])?:)?(?=\s)`, 'vy'), opens: null},
-	// Kubernetes' own logger.
+	// The klog header.
 	{pattern: new RegExp(String.raw`[EFIW]\d{4} ${clock}\s+\d{1,9} [\w\-.\/]{1,80}:\d{1,6}\]`, 'vy'), opens: 'entry'},
-	// Helm's debug lines.
+	// Helm --debug output.
 	{pattern: new RegExp(String.raw`\w{1,40}\.go:\d{1,6}: (?:${iso}(?: m=[+\-]\d{1,12}\.\d{1,12})? )?(?:\[debug\])?`, 'vy'), opens: 'entry'},
-	// Marks of GitHub's, GitLab's and Azure's runners.
+	// GitHub Actions, GitLab CI and Azure Pipelines markers.
 	{pattern: /##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^\[\]]{0,100}\])?/vy, opens: 'level'},
 	{pattern: new RegExp(String.raw`\[?(?:${level})\]?(?:[:\|]|(?=\s)|\[\d{4,8}\])`, 'vy'), opens: 'level'},
 	{pattern: /\[(?:error|warn(?:ing)?|info|debug|fatal|trace)\]:?/vy, opens: 'level'},
-	// A tool, a pod or a step in front: `[deploy]`, `api-7d8f | `, `stderr: `.
+	// A tool, pod or step name: `[deploy]`, `api-7d8f | `, `stderr: `.
 	{pattern: /\[[^\s"\[\]][^"\[\]]{0,79}\](?=\s)/vy, opens: null},
 	{pattern: /[\w\-.\/@]{1,80}\s{1,40}\|(?=\s|$)/vy, opens: null},
 	{pattern: /(?:stderr|stdout|STDERR|STDOUT)\s?[:\|](?=\s)/vy, opens: null},
 ];
 
-/** Loggers that write the level in small letters do so after the time, with a tab or more behind it. */
+/** A lowercase log level, which loggers print after the timestamp and pad with whitespace. */
 const lowLevel = /(?:error|warn(?:ing)?|info|debug|fatal|trace)(?:\s{2,20}|\s(?=[\-\[]))/vy;
 
-/** As many prefixes as lines have, one in front of the other, and some more. */
+/** Prefixes can be stacked, so they are stripped in several passes. */
 const most = 8;
 
 const matchAt = (pattern: RegExp, text: string, at: number): number => {
@@ -39,13 +40,13 @@ const matchAt = (pattern: RegExp, text: string, at: number): number => {
 	return pattern.test(text) ? pattern.lastIndex : at;
 };
 
-/** A line that can have no prefix begins with a small letter, and most texts of errors do. */
+/** Fast path: most error messages start with a lowercase word that cannot be a prefix. */
 const canHavePrefix = /^[\s\d"#\(:>A-Z\[\|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-.\/@]{1,80}(?: {0,40}\||\.go:\d))/v;
 
-/** The surer of two signs that an entry begins. */
+/** An entry header is stronger evidence of a new entry than a log level. */
 const either = (one: Opening | null, other: Opening | null): Opening | null => one === 'entry' || other === 'entry' ? 'entry' : one ?? other;
 
-/** The place behind at most one prefix of each kind. */
+/** Skips at most one prefix of each kind and returns the new offset. */
 const skipPrefixes = (line: string, start: number): {readonly at: number; readonly opens: Opening | null} => {
 	let at = start;
 	let opens: Opening | null = null;
@@ -58,7 +59,7 @@ const skipPrefixes = (line: string, start: number): {readonly at: number; readon
 	return {at, opens};
 };
 
-/** The part of a line after the time, the level, the source position and the marks that tools put in front of it. */
+/** Strips timestamps, levels, source locations and CI markers from the start of a line. */
 export const withoutPrefixes = (line: string): {readonly text: string; readonly lead: number; readonly opens: Opening | null} => {
 	if (!canHavePrefix.test(line)) {
 		return {text: line.trimEnd(), lead: 0, opens: null};

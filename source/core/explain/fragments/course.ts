@@ -3,27 +3,34 @@ import {causeOf, depths, fragment, fromHelm, fromHelmOrError, ofRepository} from
 
 const readyKinds = '(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Pod|Job|Service|PersistentVolumeClaim|CustomResourceDefinition)';
 
-/** A time that ran out in Helm's own wait. `kubectl wait` and `kubectl rollout` say the same with a small `error:` or with what they waited on. */
+/**
+ * A timeout of Helm's --wait. `kubectl wait` and `kubectl rollout` print the same text, but with a lowercase `error:`
+ * or the resource name.
+ */
 const ran = String.raw`(?:timed\s+out\s+waiting|context\s+deadline|client\s+rate)`;
 
 const ownWait = new RegExp(String.raw`${causeOf(ran)}|(?:^|\n)Error:\s+(?:1\s+error\s+occurred:\s+\*\s+)?${ran}`, 'v');
 
 const others = new RegExp(String.raw`\bcondition\s+on\s+[a-z][\w.]{0,100}\/|\brpc\s+error:|\bhttps?:\/\/|Client\.Timeout|${ofRepository.source}`, 'v');
 
-/** That Helm could not make the object of a hook, from its words before the cause. */
+/** The prefix that Helm prints when it cannot create a hook resource. */
 const hookObject = String.raw`\b[Ww]arning:\s+[Hh]ook\s+[\w,\-]{1,60}\s+\S{1,300}\s+failed`;
 
-/** What happened on the way: hooks, the wait, the end (`pkg/action/hooks.go`, `pkg/kube/{ready,wait,statuswait}.go` of both majors). */
+/**
+ * Hook, wait and uninstall errors (`pkg/action/hooks.go` and `pkg/kube/{ready,wait,statuswait}.go` in Helm 3 and 4).
+ */
 export const courseFragments: readonly Fragment[] = [
 	fragment('hook-failed', depths.hook, ['hooks failed'], {needs: /\b(?:pre|post)-(?:install|upgrade|rollback|delete)\s+hooks\s+failed(?:\s*["',:\]\}]|\s*$)/v}),
 	fragment('hook-failed', depths.hook, ['failed pre-install', 'failed post-install', 'failed pre-upgrade', 'failed post-upgrade', 'failed pre-delete', 'failed post-delete'], {
 		needs: /(?:^|\n|:\s+|\[)(?:Error:\s+)?failed\s+(?:pre|post)-(?:install|upgrade|delete)(?::|\s*$)/v,
 	}),
-	// The object of a hook could not be made: one of an earlier run stands there. Client-side it exists, server-side it would have to be changed, or is held by whoever made it (seen on 3.22.0 and 4.3.1).
+	// A hook resource is left over from an earlier run. Client-side apply reports that it already exists; server-side
+	// apply reports an immutable field or a field manager conflict (verified on Helm 3.22.0 and 4.3.1).
 	fragment('hook-failed', depths.leftover, ['already exists'], {needs: new RegExp(String.raw`${hookObject}[\s\S]{0,300}"\s+already\s+exists`, 'v'), alternatives: ['hook-leftover']}),
 	fragment('hook-leftover', depths.leftover, ['field is immutable', 'conflict occurred while applying'], {needs: new RegExp(hookObject, 'v'), alternatives: ['hook-failed']}),
 	fragment('hook-failed', depths.hook, ['warning: hook'], {needs: new RegExp(hookObject, 'v')}),
-	// Rollback and uninstall put no words before the failure of a hook; their own wait names the release first (seen on 4.3.1).
+	// Rollback and uninstall print hook failures without a prefix, while their wait errors start with the release name
+	// (verified on Helm 4.3.1).
 	fragment('hook-failed', depths.hook, ['not ready. status: failed'], {
 		confidence: 'likely', needs: /(?:^|\n)Error:\s+resource\s+(?:Job|Pod)\/\S{1,320}\s+not\s+ready\.\s+status:\s+Failed/v, alternatives: ['wait-timed-out', 'pending-rollback', 'uninstall-stuck'],
 	}),
@@ -42,7 +49,7 @@ export const courseFragments: readonly Fragment[] = [
 	fragment('wait-timed-out', depths.wait, ['reporter failed to start: event funnel closed']),
 	fragment('wait-timed-out', depths.end, ['due to atomic being set', 'due to rollback-on-failure being set'], {confidence: 'likely', needs: /has\s+been\s+(?:rolled\s+back|uninstalled)\s+due\s+to/v, alternatives: ['hook-failed']}),
 	fragment('wait-timed-out', depths.end, ['was created but has a failed status', 'but failed to initialize completely'], {confidence: 'likely', needs: fromHelm, alternatives: ['hook-failed', 'failed-but-serving']}),
-	// What a run says while it waits, healthy or not.
+	// Progress messages that Helm prints while waiting, including in successful runs.
 	fragment('wait-timed-out', depths.wait, ['is not ready:', 'is not bound:', 'is not completed:', 'does not have load balancer ingress ip address:'], {
 		confidence: 'likely', isWeak: true, needs: new RegExp(String.raw`\b${readyKinds}\s+(?:is\s+not\s+(?:ready|bound|completed)|does\s+not\s+have\s+load\s+balancer\s+ingress\s+IP\s+address):\s+[^\s\/:]{1,63}\/\S`, 'v'), alternatives: ['not-ready'],
 	}),

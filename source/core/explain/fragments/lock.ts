@@ -1,13 +1,18 @@
 import type {Fragment} from '../types.ts';
 import {depths, fragment} from './fragment.ts';
 
-/** What a lock may be besides an upgrade that was cut off: no text says how old it is, or what was under way. */
+/**
+ * Causes of a lock other than an interrupted upgrade. Helm's error gives neither the age of the lock nor the pending
+ * operation.
+ */
 const otherLocks = ['operation-in-progress', 'first-install-stuck', 'pending-rollback', 'final-write-lost'] as const;
 
-/** Locks, and what Helm says where it finds no revision to build on (`pkg/action/upgrade.go`, `install.go`, `rollback.go` of both majors). */
+/**
+ * Errors about pending operations and missing revisions (`pkg/action/{upgrade,install,rollback}.go` in Helm 3 and 4).
+ */
 export const lockFragments: readonly Fragment[] = [
 	fragment('stale-upgrade-lock', depths.schema, ['another operation (install/upgrade/rollback) is in progress'], {confidence: 'cannot-tell', alternatives: otherLocks}),
-	// What `history` and `status` print of the newest record.
+	// The status of the latest revision, as printed by `helm history` and `helm status`.
 	fragment('stale-upgrade-lock', depths.ledger, ['status: pending-upgrade'], {confidence: 'cannot-tell', alternatives: otherLocks.filter(row => row === 'operation-in-progress' || row === 'final-write-lost')}),
 	fragment('first-install-stuck', depths.ledger, ['status: pending-install'], {confidence: 'cannot-tell', alternatives: ['operation-in-progress']}),
 	fragment('pending-rollback', depths.ledger, ['status: pending-rollback'], {confidence: 'cannot-tell', alternatives: ['operation-in-progress']}),

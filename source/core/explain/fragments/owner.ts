@@ -1,7 +1,10 @@
 import type {Fragment} from '../types.ts';
 import {depths, fragment, fromHelm} from './fragment.ts';
 
-/** Somebody else owns the object or the field (`pkg/action/validate.go`, `pkg/kube/client.go` of both majors; seen on 3.22.0 and 4.3.1). */
+/**
+ * Resource and field ownership errors (`pkg/action/validate.go` and `pkg/kube/client.go`; verified on Helm 3.22.0 and
+ * 4.3.1).
+ */
 export const ownerFragments: readonly Fragment[] = [
 	fragment('ownership-refused', depths.owner, [
 		'cannot be imported into the current release',
@@ -11,7 +14,8 @@ export const ownerFragments: readonly Fragment[] = [
 		'wasn\'t defined in the previous release',
 	]),
 	fragment('ownership-refused', depths.owner, ['existing resource conflict:'], {needs: /existing\s+resource\s+conflict:\s+(?:kind|namespace):/v}),
-	// Made by somebody else between Helm's look and its write, or of a kind that a namespace does not part: there is no word of marks then.
+	// The resource was created after Helm's ownership check, or is cluster-scoped. The error does not mention ownership
+	// metadata in these cases.
 	fragment('ownership-refused', depths.schema, ['already exists'], {
 		confidence: 'likely',
 		needs: /(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):\s+(?:1\s+error\s+occurred:\s+\*\s+)?(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/v,
@@ -21,7 +25,7 @@ export const ownerFragments: readonly Fragment[] = [
 	fragment('apply-conflict', depths.schema, ['conflicts with', 'conflict with'], {needs: /\bconflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"\w{1,60}")?(?:\s+using\s+\S{1,253})?:\s*(?:-\s*)?\./v}),
 	fragment('apply-conflict', depths.owner, ['server-side apply not available on the server'], {confidence: 'likely', alternatives: ['cluster-blocks']}),
 	fragment('stolen-object', depths.owner, ['not owned by this release'], {needs: /skipping\s+delete\s+of\s+resource\s+not\s+owned|not\s+deleted\s+because\s+they\s+are\s+not\s+owned/v}),
-	// Two who write, or the flags of the other major.
+	// Concurrent writers, or flags from a different major version of Helm.
 	fragment('mixed-writers', depths.ledger, ['operation cannot be fulfilled on', 'the object has been modified; please apply your changes'], {confidence: 'likely', unless: /\bleases\.coordination|Reconciler\s+error|\brequeu/v, alternatives: ['cluster-blocks']}),
 	fragment('mixed-writers', depths.template, ['with the name'], {confidence: 'likely', needs: /\bno\s+[A-Z]\w{1,62}\s+with\s+the\s+name\s+"[^"]{1,253}"\s+found/v, alternatives: ['objects-deleted-by-upgrade']}),
 	fragment('mixed-writers', depths.rights, ['error looking up service account'], {confidence: 'likely', alternatives: ['not-ready']}),

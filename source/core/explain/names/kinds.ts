@@ -1,11 +1,13 @@
-/** A kind as an error text names it: exactly, or by the resource alone that the API server calls it by. */
+/**
+ * A kind named in an error message. If the message gives only an unknown plural resource name, `kind` holds that name.
+ */
 export type KindName = {
 	readonly kind: string;
-	/** Null where the text does not say it and the kind is none of Kubernetes' own. */
+	/** Null if the message omits the group and the kind is not built in. */
 	readonly group: string | null;
 };
 
-/** Kubernetes' own kinds by group. Where two groups serve a kind, the one that Helm charts use comes first. */
+/** A kind served by two groups is listed under the one that Helm charts use. */
 const groups: Readonly<Record<string, readonly string[]>> = {
 	'': ['ConfigMap', 'Endpoints', 'Event', 'LimitRange', 'Namespace', 'Node', 'PersistentVolume', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'ResourceQuota', 'Secret', 'Service', 'ServiceAccount'],
 	apps: ['ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'],
@@ -28,7 +30,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
 
 const byKind: ReadonlyMap<string, string> = new Map(Object.entries(groups).flatMap(([group, kinds]) => kinds.map(kind => [kind.toLowerCase(), group] as const)));
 
-/** The plural that the API uses: `policies`, `classes`, `services`; `endpoints` is one already. */
+/** Returns the plural resource name, such as `services` or `networkpolicies`. `endpoints` is already plural. */
 const plural = (kind: string): string => {
 	const name = kind.toLowerCase();
 	if (name === 'endpoints') {
@@ -42,13 +44,16 @@ const byResource: ReadonlyMap<string, KindName> = new Map(Object.entries(groups)
 
 const singulars: ReadonlyMap<string, string> = new Map(Object.values(groups).flat().map(kind => [kind.toLowerCase(), kind]));
 
-/** A kind by its name, in any case, with the group that the text gives, else Kubernetes' own. */
+/** Resolves a kind case-insensitively. The group defaults to that of the built-in kind. */
 export const kindOf = (name: string, group: string | null): KindName => {
 	const own = byKind.get(name.toLowerCase());
 	return {kind: singulars.get(name.toLowerCase()) ?? name, group: group ?? own ?? null};
 };
 
-/** A kind by its resource, as `configmaps` or `jobs.batch`. One that Kubernetes does not have keeps the resource as its name, since no rule leads back to the kind. */
+/**
+ * Resolves a resource name such as `configmaps` or `jobs.batch`. Custom resources keep their plural name, because the
+ * kind cannot be derived from it.
+ */
 export const kindOfResource = (resource: string): KindName => {
 	const dot = resource.indexOf('.');
 	const [name, group] = dot === -1 ? [resource, null] : [resource.slice(0, dot), resource.slice(dot + 1)];
@@ -56,5 +61,5 @@ export const kindOfResource = (resource: string): KindName => {
 	return own !== undefined && (group === null || Object.hasOwn(groups, group) || group === 'extensions') ? {kind: own.kind, group: group ?? own.group} : {kind: name, group};
 };
 
-/** Whether this is a kind of Kubernetes' own, or the resource of one. */
+/** Accepts a kind or a plural resource name. */
 export const isOwnKind = (name: string): boolean => byKind.has(name.toLowerCase()) || byResource.has(name);

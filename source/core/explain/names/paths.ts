@@ -1,7 +1,7 @@
 import {printPath, type FieldPath, type Segment} from '../../drift/path.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-/** Maps whose keys are names with dots: what follows is one key. */
+/** Keys of these maps can contain dots, so the rest of the path is a single key. */
 const maps: ReadonlySet<string> = new Set(['annotations', 'labels', 'matchLabels', 'nodeSelector', 'data', 'binaryData', 'stringData', 'limits', 'requests']);
 
 const plain = /\.?([^.\[\]]{1,300})/vy;
@@ -21,10 +21,12 @@ const take = (pattern: RegExp, text: string, at: number): RegExpExecArray | null
 };
 
 /**
-Reads a field's path as the API server, `managedFields` and Helm write it: `.spec.template.spec.containers[name="api"].image`, `spec.ports[0].nodePort`, `.metadata.annotations.example.com/key`. Null when it is none.
-*/
-export const readPath = (written: string): FieldPath | null => {
-	const text = written.replace(/^\./v, '');
+ * Parses a field path as printed by the API server, `managedFields` or Helm:
+ * `.spec.template.spec.containers[name="api"].image`, `spec.ports[0].nodePort`,
+ * `.metadata.annotations.example.com/key`. Returns null if it is invalid.
+ */
+export const readPath = (rawPath: string): FieldPath | null => {
+	const text = rawPath.replace(/^\./v, '');
 	const path: Segment[] = [];
 	for (let at = 0; at < text.length;) {
 		const last = path.at(-1);
@@ -54,23 +56,23 @@ export const readPath = (written: string): FieldPath | null => {
 	return path.length === 0 ? null : path;
 };
 
-/** A field's path as it stands in texts: words, dots and brackets, in which anything but a bracket may be. */
+/** Dot-separated names with optional bracketed selectors, which can contain anything except brackets. */
 const fieldPath = String.raw`(?<path>\.?[$A-Z_a-z][\w$\-\/]{0,100}(?:\.[\w$\-\/]{1,100}|\[[^\[\]]{0,300}\]){0,40})`;
 
 const refusals = String.raw`(?:Invalid\s+value|Forbidden|Required\s+value|Unsupported\s+value|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Too\s+few|Internal\s+error|Invalid\s+type)`;
 
 const forms: readonly RegExp[] = [
-	// A refused field: `is invalid: spec.selector: Invalid value`, the first of several in brackets.
+	// Validation errors: `is invalid: spec.selector: Invalid value`. Takes the first field of a bracketed list.
 	new RegExp(String.raw`(?:is\s+invalid:|Invalid\s+object:|errors?:)\s*(?:\[\s*)?${fieldPath}:\s*${refusals}`, 'v'),
-	// Server-side apply: what is in conflict, what no schema has, what is there twice.
+	// Server-side apply: conflicting, undeclared and duplicate fields.
 	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'\),;\[\]]|\[[^\n\[\]]{0,200}\]){1,300})/v,
 	new RegExp(String.raw`Kind=\w{1,63}\):\s*(?:errors:\s*)?${fieldPath}:`, 'v'),
 	/(?:errors:\s*)?(?<=\s|^)(?<path>\.[$A-Z_a-z][^\s:]{0,400}):\s*(?:duplicate\s+entries|field\s+not\s+declared|expected\s)/v,
 	/\bunknown\s+field\s+"(?<path>[$A-Z_a-z][^\s"]{0,400}\.[^\s"]{1,300})"/v,
 	/ValidationError\(\w{1,63}\.(?<path>[^\s\)]{1,400})\)(?::\s+unknown\s+field\s+"(?<field>[^\s"]{1,100})")?/v,
-	// A policy's message that names the field.
+	// Policy engine messages that include a path.
 	new RegExp(String.raw`\bpath:\s*${fieldPath}:`, 'v'),
-	// The key of the values that a template or a schema trips over.
+	// The values key in a template or schema error.
 	/<[^<>]{0,300}\.Values\.(?<path>[\w\-.]{1,300})[^<>]{0,300}>/v,
 	/schema\(?s?\)?\s+in\s+the\s+following\s+chart\(?s?\)?:\s*[^\n:]{1,253}:\s*(?:-\s*)?(?:at\s+"(?<pointer>\/[^\s"]{0,300})"|(?<path>[\w\-.]{1,300})):/v,
 	new RegExp(String.raw`(?<=^|\s)${fieldPath}:\s*(?:(?:Invalid\s+value|Forbidden):|Duplicate\s+value|Required\s+value)`, 'v'),
@@ -81,7 +83,7 @@ const written = (path: string): string => {
 	return parsed === null ? path.trim() : printPath(parsed);
 };
 
-/** The first field that a text says is at fault, written as everywhere; null when it names none. */
+/** Returns the first field path named in an error, in canonical form, or null if there is none. */
 export const pathIn = (text: string): string | null => {
 	for (const form of forms) {
 		const groups = form.exec(text)?.groups;

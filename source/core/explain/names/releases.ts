@@ -1,7 +1,7 @@
 import {isReleaseName} from '../../command/valid-name.ts';
 import type {About} from '../types.ts';
 
-/** The texts that name a release, the surest first. Each sees double quotes alone. */
+/** Ordered from most to least reliable. The input must have its quotes normalized to double quotes. */
 const forms: readonly RegExp[] = [
 	/release-name"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<release>[^\s"]{1,253})"/v,
 	/\b(?:Upgrade|Rollback|Release|Install(?:ation)?|Uninstall)\s+"(?<release>[^\s"]{1,253})"\s+failed/v,
@@ -22,10 +22,9 @@ const forms: readonly RegExp[] = [
 	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iv,
 ];
 
-/** The namespace that a text says its object is in. */
 const stated = /\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
 
-/** The namespaces that a text says something is in, the surest first. */
+/** Ordered from most to least reliable. */
 const namespaces: readonly RegExp[] = [
 	/release-namespace"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<namespace>[^\s"]{1,63})"/v,
 	stated,
@@ -40,7 +39,10 @@ const isNamespace = (text: string): boolean => text.length <= 63 && /^[0-9a-z](?
 
 const validNamespace = (text: string | undefined): string | null => text !== undefined && isNamespace(text) ? text : null;
 
-/** The release that a text names, with its namespace where that is said beside it. A name that Helm would refuse, as a variable that was not filled in, is none. */
+/**
+ * Extracts the release name and, if it appears alongside, the namespace. Invalid names such as unexpanded variables are
+ * ignored.
+ */
 export const releaseIn = (text: string): About => {
 	let found: string | null = null;
 	for (const form of forms) {
@@ -61,7 +63,7 @@ export const releaseIn = (text: string): About => {
 	return {release: found, namespace: null};
 };
 
-/** The namespace that a text names; null for none, and for one that Kubernetes would refuse. */
+/** Returns the first valid namespace name found, or null. */
 export const namespaceIn = (text: string): string | null => {
 	for (const form of namespaces) {
 		const found = form.exec(text)?.groups?.['namespace'];
@@ -73,7 +75,7 @@ export const namespaceIn = (text: string): string | null => {
 	return null;
 };
 
-/** The namespace that a text says an object is in; null when it does not. */
+/** Considers only the phrase `in namespace NAME`. */
 export const statedNamespace = (text: string): string | null => {
 	const found = stated.exec(text)?.groups?.['namespace'] ?? null;
 	return found !== null && isNamespace(found) ? found : null;
