@@ -1,13 +1,12 @@
-/** The part of discovery that addresses need: whether a kind is namespaced. */
+/** The subset of API discovery needed to build resource addresses. */
 export type KindScope = {readonly apiVersion: string; readonly kind: string; readonly namespaced: boolean};
 
-/** What names an object of a manifest. */
 export type ObjectName = {readonly apiVersion: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
 
-/** The API group of an apiVersion; empty for the core group. */
+/** Returns an empty string for the core group. */
 export const groupOf = (apiVersion: string): string => apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
 
-// The cluster-scoped kinds that Kubernetes itself serves, for worlds without discovery.
+// Built-in cluster-scoped kinds, for backends without API discovery.
 const clusterScoped: ReadonlySet<string> = new Set([
 	'/Namespace',
 	'/Node',
@@ -43,10 +42,9 @@ const clusterScoped: ReadonlySet<string> = new Set([
 ]);
 
 /**
-Whether objects of a kind live in a namespace: what discovery says of this very version, else of another version of the kind, else what Kubernetes' own kinds are.
-
-A kind that nobody knows counts as namespaced, as Helm cannot build it anyway.
-*/
+ * Looks up the scope in discovery, preferring the exact version, and falls back to the list of built-in kinds.
+ * Unknown kinds count as namespaced; Helm cannot build them anyway.
+ */
 export const isNamespaced = (apiVersion: string, kind: string, served: readonly KindScope[] | null): boolean => {
 	const group = groupOf(apiVersion);
 	const candidates = (served ?? []).filter(entry => entry.kind === kind && groupOf(entry.apiVersion) === group);
@@ -55,10 +53,10 @@ export const isNamespaced = (apiVersion: string, kind: string, served: readonly 
 };
 
 /**
-An object's address as people and JSON read it: `Deployment.apps/NAMESPACE/NAME`, no dot for the core group, no namespace part for a cluster-scoped object (namespace null).
-
-It holds the group and not the version: Helm tells objects of two revisions apart by group, kind, namespace and name (`pkg/kube/resource.go`).
-*/
+ * Formats `Deployment.apps/NAMESPACE/NAME`. The core group and a null namespace are omitted.
+ * The version is left out because Helm matches resources across revisions by group, kind, namespace and name
+ * (`pkg/kube/resource.go`).
+ */
 export const addressOf = ({apiVersion, kind, namespace, name}: ObjectName): string => {
 	const group = groupOf(apiVersion);
 	return [group === '' ? kind : `${kind}.${group}`, ...namespace === null ? [] : [namespace], name].join('/');

@@ -1,20 +1,23 @@
-/** A stretch of a manifest between two separators. */
+/** The unparsed text between two `---` separators. */
 export type Chunk = {
 	readonly text: string;
-	/** Where it begins in the manifest, and where its separator does; the same for a text without one. */
+	/**
+	 * Manifest offsets of the text (`start`) and of its separator (`opens`). They are equal if there is no separator.
+	 */
 	readonly start: number;
 	readonly opens: number;
 	/** One-based line of its first character. */
 	readonly line: number;
-	/** One-based column of its first character: more than 1 for text on the separator's own line. */
+	/** One-based column of the first character. Greater than 1 if the text starts on the separator line. */
 	readonly column: number;
-	/** Whether text stood on the separator's own line. */
+	/** Whether content follows `---` on the same line. */
 	readonly glued: boolean;
-	/** Whether no separator stands before it. */
+	/** Whether the text precedes the first separator. */
 	readonly isFirst: boolean;
 };
 
-// Not `^` with the m flag: that also matches after U+2028 and a lone carriage return, where Helm sees no line.
+// `^` with the m flag would also match after U+2028 or a lone carriage return, which Helm does not treat as line
+// breaks.
 const separator = /(?<![^\n])---[\t ]*/gv;
 const comment = /^\s*#/v;
 
@@ -39,12 +42,12 @@ type Place = Omit<Chunk, 'text' | 'start'>;
 const isWorthIt = (text: string, {isFirst}: Place): boolean => !isFirst || text.trim() !== '';
 
 /**
-Cuts a stored manifest where Helm does: at every line that starts with `---`, whatever follows on it.
-
-Text on the separator's own line opens the next document (`pkg/releaseutil/manifest.go` of Helm 3, `pkg/release/v1/util/manifest.go` of Helm 4), as `---apiVersion: v1` does in charts that trim white space. Text before the first separator is a document when there is any. A `---` that is indented, as inside a block scalar, separates nothing; one at the start of a line always does, in a block scalar too. Line ends may be LF or CRLF.
-
-@yields Documents in the order of the manifest.
-*/
+ * Splits a manifest at every line that starts with `---`, as Helm does (`pkg/releaseutil/manifest.go` in Helm 3,
+ * `pkg/release/v1/util/manifest.go` in Helm 4).
+ * Text on the separator line starts the next document, as in `---apiVersion: v1` from charts that trim whitespace. Text
+ * before the first separator is a document too. An indented `---` never splits; an unindented one always does, even in
+ * a block scalar. Supports LF and CRLF.
+ */
 export function * chunks(manifest: string): Generator<Chunk> {
 	let start = 0;
 	let place: Place = {opens: 0, line: 1, column: 1, glued: false, isFirst: true};

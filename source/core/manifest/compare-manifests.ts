@@ -1,23 +1,22 @@
 import type {ManifestObject} from './objects.ts';
 
-/** How the objects of two manifests relate: what a rollback from the first to the second does with each. */
+/** What a rollback from the current manifest to the target manifest does to each resource. */
 export type ManifestChanges = {
-	/** In the target alone. */
+	/** Only in the target manifest. */
 	readonly created: readonly ManifestObject[];
-	/** In both, with another text. */
+	/** In both manifests, with different content. */
 	readonly changed: readonly ManifestObject[];
-	/** In both, with the same text. */
+	/** In both manifests, with the same content. */
 	readonly same: readonly ManifestObject[];
-	/** In the current manifest alone: Helm deletes them. */
+	/** Only in the current manifest, so Helm deletes them. */
 	readonly dropped: readonly ManifestObject[];
-	/** The current manifest's objects by address: what Helm takes as its original. */
+	/** The resources of the current manifest by address. Helm uses them as the original when computing patches. */
 	readonly before: ReadonlyMap<string, ManifestObject>;
 };
 
-/** A line that says something: where it ends, and what it says. */
 type Line = {readonly end: number; readonly text: string};
 
-/** The first line from a place on that is neither empty nor a comment; null where there is none. */
+/** Skips blank lines and comments. Returns null at the end of the text. */
 const nextLine = (text: string, from: number): Line | null => {
 	for (let start = from; start < text.length;) {
 		const found = text.indexOf('\n', start);
@@ -33,7 +32,7 @@ const nextLine = (text: string, from: number): Line | null => {
 	return null;
 };
 
-/** Whether two documents say the same but for comments, empty lines and white space at line ends, in which Helm versions differ for one and the same chart. Ends at the first line that differs. */
+/** Ignores comments, blank lines and trailing whitespace, which differ between Helm versions for the same chart. */
 const saysSame = (one: string, other: string): boolean => {
 	if (one === other) {
 		return true;
@@ -49,10 +48,10 @@ const saysSame = (one: string, other: string): boolean => {
 };
 
 /**
-Compares the manifest that Helm takes as current with the one that it rolls back to, in the target's order.
-
-Objects are the same by group, kind, namespace and name, never by version: an object whose apiVersion changed is kept (seen on 3.22.0 and 4.3.1 with HorizontalPodAutoscaler v1 and v2).
-*/
+ * Compares the current manifest with a rollback target, keeping the order of the target.
+ * Resources match by group, kind, namespace and name, so a version change does not recreate one (verified on Helm
+ * 3.22.0 and 4.3.1 with HorizontalPodAutoscaler v1 and v2).
+ */
 export const compareManifests = (current: readonly ManifestObject[], target: readonly ManifestObject[]): ManifestChanges => {
 	const before = new Map(current.map(object => [object.address, object]));
 	const after = new Set(target.map(({address}) => address));

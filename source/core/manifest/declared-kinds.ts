@@ -20,10 +20,10 @@ const kindsOf = ({value}: ManifestDocument): KindScope[] => {
 	return kind === null || group === null || scope === null ? [] : versionsOf(spec).map(version => ({apiVersion: `${group}/${version}`, kind, namespaced: scope === 'Namespaced'}));
 };
 
-/** The kinds that the CustomResourceDefinitions of a manifest declare, with their scopes: what is known of custom resources where nobody can ask the API server. */
+/** Lists the kinds and scopes declared by the CRDs in a manifest, for use when API discovery is unavailable. */
 export const declaredKinds = (documents: readonly ManifestDocument[]): readonly KindScope[] => documents
 	.filter(({kind, apiVersion}) => kind === 'CustomResourceDefinition' && groupOf(apiVersion ?? '') === 'apiextensions.k8s.io')
 	.flatMap(document => kindsOf(document));
 
-/** The kinds whose scopes are known: what is served, which goes first, and what the definitions in a manifest declare. `served` is fresh discovery, null where there is none. */
+/** Combines discovery results (null if unavailable) with the CRDs in a manifest. Discovery takes precedence. */
 export const knownKinds = (documents: readonly ManifestDocument[], served: readonly KindScope[] | null): readonly KindScope[] => [...served ?? [], ...declaredKinds(documents)];

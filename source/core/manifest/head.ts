@@ -3,13 +3,12 @@ import {filledStringAt, stringsAt} from './plain.ts';
 import {wrongMetadata, type WrongPart} from './object-meta.ts';
 import type {ManifestDocument, ManifestFaultCode} from './types.ts';
 
-/** What a document says of itself. */
+/** The type and identifying metadata of a document. */
 export type Head = Pick<ManifestDocument, 'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'>;
 
-/** A fault that knows its place in the object and not yet in the text. */
+/** An error located by field path, before its line and column are resolved. */
 export type HeadFault = {readonly code: ManifestFaultCode; readonly message: string; readonly path: WrongPart['path']};
 
-/** The head of an object without anything in it. */
 export const emptyHead: Head = {
 	apiVersion: null,
 	kind: null,
@@ -20,23 +19,23 @@ export const emptyHead: Head = {
 	annotations: {},
 };
 
-const nameWords = 'without quotes, YAML 1.1 reads y, n, on, off and digits as something else';
+const nameWords = 'quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers';
 
 const wordsOf = ({path, expected}: WrongPart): string => {
 	const where = path.map(part => typeof part === 'number' ? `[${part}]` : part).join('.').replaceAll('.[', '[');
-	return expected === 'text' ? `${where} is not text: ${nameWords}.` : `${where} is not ${expected}.`;
+	return expected === 'text' ? `${where} must be a string: ${nameWords}.` : `${where} must be ${expected}.`;
 };
 
 const metadataFault = (part: WrongPart): HeadFault => {
 	const isName = part.path.length === 2 && ['name', 'namespace', 'generateName'].includes(String(part.path[1]));
 	return isName
-		? {code: 'bad-name', message: `The name or namespace is not text: ${nameWords}.`, path: part.path}
+		? {code: 'bad-name', message: `The name or namespace must be a string: ${nameWords}.`, path: part.path}
 		: {code: 'bad-metadata', message: wordsOf(part), path: part.path};
 };
 
 const versionFaults = ({apiVersion}: Mapping): HeadFault[] => {
 	if ((apiVersion ?? '') === '') {
-		return [{code: 'no-api-version', message: 'The object has no apiVersion.', path: []}];
+		return [{code: 'no-api-version', message: 'The resource has no apiVersion.', path: []}];
 	}
 
 	return typeof apiVersion === 'string' && apiVersion.split('/').length <= 2
@@ -45,22 +44,23 @@ const versionFaults = ({apiVersion}: Mapping): HeadFault[] => {
 };
 
 /**
-What is wrong with the head of a parsed object, so that Helm cannot build it: no kind, no usable apiVersion, no name, or a part of `metadata` of the wrong type (`cannot unmarshal bool into Go struct field ObjectMeta.metadata.name`, seen on 3.22.0 and 4.3.1).
-*/
+ * Finds errors that prevent Helm from building a resource: a missing kind or name, an invalid apiVersion, or a
+ * `metadata` field of the wrong type (`cannot unmarshal bool into Go struct field ObjectMeta.metadata.name`, verified
+ * on Helm 3.22.0 and 4.3.1).
+ */
 export const headFaults = (value: Mapping): readonly HeadFault[] => {
 	const {name, generateName} = headOf(value);
 	const metadata = wrongMetadata(value['metadata']).map(part => metadataFault(part));
 	return [
-		...filledStringAt(value, 'kind') === null ? [{code: 'no-kind', message: 'The object has no kind.', path: []} as const] : [],
+		...filledStringAt(value, 'kind') === null ? [{code: 'no-kind', message: 'The resource has no kind.', path: []} as const] : [],
 		...versionFaults(value),
 		...metadata,
 		...name === null && generateName === null && !metadata.some(({code, path}) => code === 'bad-name' || path.length === 1)
-			? [{code: 'no-name', message: 'The object has no name.', path: []} as const]
+			? [{code: 'no-name', message: 'The resource has no name.', path: []} as const]
 			: [],
 	];
 };
 
-/** Reads kind, name, labels and annotations of one parsed object. */
 export const headOf = (value: Mapping): Head => {
 	const metadata = isMapping(value['metadata']) ? value['metadata'] : {};
 	return {

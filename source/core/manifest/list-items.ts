@@ -1,12 +1,15 @@
-/** Lists as Helm's builder flattens them (`UnstructuredJSONScheme` of apimachinery, `FlattenListVisitor` of cli-runtime). */
+/** Flattens lists as Helm does (`UnstructuredJSONScheme` in apimachinery, `FlattenListVisitor` in cli-runtime). */
 import type {JsonValue} from '../record/types.ts';
 import {type Mapping, isMapping} from '../record/json-kinds.ts';
 import {filledStringAt} from './plain.ts';
 
-/** Whether Helm takes an object for a list: by its field `items`, whatever its kind is called. */
+/** Helm treats any resource with an `items` field as a list, regardless of its kind. */
 export const isList = (value: Mapping): boolean => Object.hasOwn(value, 'items');
 
-/** An item where it stands in a document: its path from the top, its list's kind and its index there. `isNested` says that its list is itself an item. */
+/**
+ * A list item with its path in the document, the kind of its list and its index. `isNested` means that the list is
+ * inside another list.
+ */
 export type ListItem = {
 	readonly value: JsonValue;
 	readonly path: ReadonlyArray<string | number>;
@@ -14,15 +17,14 @@ export type ListItem = {
 	readonly isNested: boolean;
 };
 
-/** An item without kind and apiVersion is of the list's, without the word List. */
+/** An item with neither kind nor apiVersion inherits them from the list, minus the `List` suffix. */
 const inherit = (item: JsonValue, list: Mapping, kind: string): JsonValue => isMapping(item) && filledStringAt(item, 'kind') === null && filledStringAt(item, 'apiVersion') === null
 	? {...item, apiVersion: list['apiVersion'] ?? null, kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind}
 	: item;
 
-/** How many lists may hold each other. */
 const deepest = 20;
 
-/** The objects of a list, those of lists inside of it included. `items` that are no list give none. */
+/** Includes the items of nested lists. Returns nothing if `items` is not an array. */
 export const listItems = (list: Mapping, path: ListItem['path'] = []): readonly ListItem[] => {
 	const {items} = list;
 	const kind = filledStringAt(list, 'kind') ?? '';

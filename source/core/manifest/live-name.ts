@@ -1,7 +1,7 @@
 import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
 import type {ObjectName} from './address.ts';
 
-/** What a whole live object calls itself; empty texts for what is no object. */
+/** A missing apiVersion, kind or name becomes an empty string. */
 export const liveName = (live: unknown): ObjectName => {
 	const value = isApiObject(live) ? live : {};
 	const metadata = objectAt(value, 'metadata');
@@ -13,5 +13,5 @@ export const liveName = (live: unknown): ObjectName => {
 	};
 };
 
-/** An object as sentences name it: `ConfigMap web in shop`. */
+/** Names a resource in a message, such as `ConfigMap web in shop`. */
 export const liveWords = ({kind, namespace, name}: ObjectName): string => `${kind} ${name}${namespace === null ? '' : ` in ${namespace}`}`;

@@ -1,14 +1,13 @@
 import {chunks} from './chunks.ts';
 import type {KindVersion} from './successors.ts';
 
-/** Kinds that Helm takes apart before it builds anything. */
 const isList = ({kind}: KindVersion): boolean => kind.endsWith('List');
 
 /**
-The kinds that a stored manifest names at the top of its documents, each once, read from two lines of each: reading all manifests of a long history whole takes seconds.
-
-Lists are left out, since what counts is what they hold.
-*/
+ * Finds the distinct kinds in a manifest from its top-level `apiVersion` and `kind` lines, because fully parsing a long
+ * history takes seconds.
+ * List kinds are skipped, since Helm flattens them.
+ */
 export const namedKinds = (manifest: string): readonly KindVersion[] => {
 	const kinds = new Map<string, KindVersion>();
 	for (const {text} of chunks(manifest)) {

@@ -1,6 +1,6 @@
 import type {ManifestDocument} from './types.ts';
 
-/** Kinds in the order in which both majors of Helm write and apply them (`kind_sorter.go`); Helm 4 knows the last two, which are unknown to Helm 3. */
+/** Helm's install order (`kind_sorter.go`). The last two kinds are listed only in Helm 4. */
 const installed: readonly string[] = [
 	'PriorityClass',
 	'Namespace',
@@ -44,7 +44,7 @@ const installed: readonly string[] = [
 
 const webhooks = 2;
 
-/** A place in the order of kinds; those that Helm does not know come behind all others, by name. */
+/** Kinds that Helm does not list come last, sorted by name. */
 const rankIn = (kinds: readonly string[], kind: string): number => {
 	const rank = kinds.indexOf(kind);
 	return rank === -1 ? kinds.length : rank;
@@ -62,10 +62,10 @@ const sorted = <T extends Kinded>(documents: readonly T[], kinds: readonly strin
 
 const known = (major: 3 | 4): readonly string[] => major === 4 ? installed : installed.slice(0, -webhooks);
 
-/** Documents in the order in which Helm of this major applies them: by kind alone, the group left aside, and as they stand within a kind. */
+/** Helm sorts by kind only, ignoring the group, and keeps the original order within a kind. */
 export const inInstallOrder = <T extends Kinded>(documents: readonly T[], major: 3 | 4): readonly T[] => sorted(documents, known(major));
 
-/** Documents in the order in which Helm of this major deletes them: the other way round, but a Service goes before what runs behind it. */
+/** The reverse of the install order, except that Services are deleted before the workloads behind them. */
 export const inUninstallOrder = <T extends Kinded>(documents: readonly T[], major: 3 | 4): readonly T[] => sorted(documents, known(major)
 	.toReversed()
 	.flatMap(kind => kind === 'Service' ? [] : (kind === 'IngressClass' ? [kind, 'Service'] : [kind])));

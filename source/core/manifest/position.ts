@@ -3,10 +3,10 @@ import type {Chunk} from './chunks.ts';
 import type {WrongPart} from './object-meta.ts';
 import {readYaml} from './read-yaml.ts';
 
-/** A place in a whole manifest, both one-based. */
+/** A one-based line and column in the whole manifest. */
 export type Position = {readonly line: number; readonly column: number};
 
-/** Gives the place of an offset of a chunk's text. */
+/** Converts an offset in a document to its position in the manifest. */
 export type PositionAt = (offset: number) => Position;
 
 const lineStarts = (text: string): readonly number[] => {
@@ -18,7 +18,7 @@ const lineStarts = (text: string): readonly number[] => {
 	return starts;
 };
 
-/** Index of the last start that is not behind the offset. */
+/** Binary search for the line that contains the offset. */
 const lineOf = (starts: readonly number[], offset: number): number => {
 	let low = 0;
 	let high = starts.length - 1;
@@ -34,7 +34,7 @@ const lineOf = (starts: readonly number[], offset: number): number => {
 	return low;
 };
 
-/** Says where offsets of a chunk stand. Lines are counted at the first question, so that a document without faults costs nothing. */
+/** Lines are indexed on first use, so documents that never need a position cost nothing. */
 export const positionsOf = (chunk: Chunk): PositionAt => {
 	let starts: readonly number[] | null = null;
 	return offset => {
@@ -44,13 +44,14 @@ export const positionsOf = (chunk: Chunk): PositionAt => {
 	};
 };
 
-/** Where a part of a document stands. */
 export type Span = {readonly start: number; readonly end: number};
 
-/** Says where parts of a document stand; where a part is behind an alias or is not there, the innermost part around it that is written out. */
+/**
+ * Finds the text span of a field. For a missing or aliased field, returns the span of its closest ancestor in the text.
+ */
 export type Locate = (path: WrongPart['path']) => Span;
 
-/** Reads a document a second time, with the places of its parts, which only faults and lists need. */
+/** Parses the document again with source ranges, which only errors and lists need. */
 export function locator(text: string): Locate {
 	const read = readYaml(text, {hasPlaces: true});
 	if (!read.ok) {

@@ -4,14 +4,14 @@ import {readYaml, type ReadYaml} from './read-yaml.ts';
 
 const halfOfPair = /\\u[Dd][89A-Fa-f]/v;
 
-/** JSON in which halves of surrogate pairs are replaced, as Go does. */
+/** A JSON reviver that replaces lone surrogates, as Go does. */
 const wellFormed = (_key: string, value: unknown): unknown => typeof value === 'string' ? value.toWellFormed() : value;
 
 /**
-Reads a document that begins a manifest with a brace: Helm takes it for JSON first, and for YAML when it is none (`NewYAMLOrJSONDecoder` of apimachinery). The two differ in escapes alone, such as `\/`.
-
-Null where it is no such document or no JSON.
-*/
+ * If a manifest starts with a brace, Helm tries JSON before YAML (`NewYAMLOrJSONDecoder` in apimachinery). The two
+ * differ only in escapes such as `\/`.
+ * Returns undefined for any other document and for invalid JSON.
+ */
 const readJson = ({text, isFirst}: Chunk): JsonValue | undefined => {
 	if (!isFirst || !/^\s*\{/v.test(text)) {
 		return undefined;
@@ -24,10 +24,10 @@ const readJson = ({text, isFirst}: Chunk): JsonValue | undefined => {
 	}
 };
 
-/** The text of a document as Helm reads it: line by line, each with its end. */
+/** Helm reads documents line by line and ends every line with a newline. */
 export const linesOf = (text: string): string => text.endsWith('\n') ? text : `${text}\n`;
 
-/** Reads the value of a document as Helm does. */
+/** Parses a document as Helm does. */
 export function readDocument(chunk: Chunk): ReadYaml {
 	const read = readYaml(linesOf(chunk.text));
 	const json = readJson(chunk);

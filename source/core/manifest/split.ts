@@ -10,9 +10,9 @@ import type {ManifestDocument, ManifestFault} from './types.ts';
 
 const sourceOf = (text: string): string | null => /^# Source: (?<path>.*\S)/mv.exec(text)?.groups?.['path'] ?? null;
 
-const notAnObject: HeadFault = {code: 'not-an-object', message: 'This is no object: Helm expects a mapping with apiVersion and kind.', path: []};
-const badItems: HeadFault = {code: 'bad-items', message: 'Helm takes an object with a field items for a list, and its items are none.', path: ['items']};
-const nestedList: HeadFault = {code: 'nested-list', message: 'A list is an item of a list, which Helm does not take apart.', path: []};
+const notAnObject: HeadFault = {code: 'not-an-object', message: 'This is not a Kubernetes resource: Helm expects a mapping with apiVersion and kind.', path: []};
+const badItems: HeadFault = {code: 'bad-items', message: 'Helm treats a resource with an items field as a list, but items is not an array.', path: ['items']};
+const nestedList: HeadFault = {code: 'nested-list', message: 'Helm does not support a list nested in another list.', path: []};
 
 const listFaults = (value: Mapping): readonly HeadFault[] => [
 	...headFaults(value).filter(({code}) => code !== 'no-name' && code !== 'no-api-version'),
@@ -23,14 +23,14 @@ const faultsOf = (value: JsonValue): readonly HeadFault[] => isMapping(value)
 	? (isList(value) ? listFaults(value) : headFaults(value))
 	: [notAnObject];
 
-/** An item of a list without the indentation that it has there, so that it reads like a document. */
+/** Removes the indentation of a list item so that it reads as a standalone document. */
 const dedented = (text: string, {start, end}: Span): string => {
 	const column = start - (text.lastIndexOf('\n', start - 1) + 1);
 	const indentation = ' '.repeat(column);
 	return text.slice(start, end).split('\n').map(line => line.startsWith(indentation) ? line.slice(column) : line).join('\n').trimEnd() + '\n';
 };
 
-/** A chunk with what all its documents share. */
+/** State shared by all resources parsed from one YAML document. */
 type Reading = {
 	readonly chunk: Chunk;
 	readonly source: string | null;
@@ -90,7 +90,7 @@ function documentsOf(chunk: Chunk): readonly ManifestDocument[] {
 	const reading = createReading(chunk);
 	const read = readDocument(chunk);
 	if (!read.ok) {
-		const message = `This document is no YAML: ${read.message}.`;
+		const message = `This document is not valid YAML: ${read.message}.`;
 		return [whole(reading, chunk.text.search(/\S/v), {content: 'faulty', value: null, faults: [{code: 'not-yaml', message, ...reading.at(read.offset)}]})];
 	}
 
@@ -113,12 +113,11 @@ function documentsOf(chunk: Chunk): readonly ManifestDocument[] {
 }
 
 /**
-Splits a stored manifest into its objects.
-
-Faults stay with their document: one that Helm cannot build is one faulty object, and the rest is read, though Helm itself would build none of it. Lists are flattened as Helm flattens them when it builds; documents that hold comments alone come as `empty`, since Helm keeps them in the manifest.
-
-Gives the objects in the order of the manifest.
-*/
+ * Splits a stored manifest into its resources, in order.
+ * An invalid document carries its own errors and the others are still parsed, although Helm would reject the whole
+ * manifest. Lists are flattened as in Helm. Comment-only documents are returned as `empty`, because Helm keeps them in
+ * the manifest.
+ */
 export function splitManifest(manifest: string): readonly ManifestDocument[] {
 	const documents: ManifestDocument[] = [];
 	for (const chunk of chunks(manifest)) {

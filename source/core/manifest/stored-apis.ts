@@ -1,20 +1,20 @@
-/** A kind that stored manifests name and that the API server serves no more. */
+/** A kind that stored manifests use but the API server no longer serves. */
 export type GoneApi = {
 	readonly apiVersion: string;
 	readonly kind: string;
-	/** Revisions whose manifest names it, the newest first. */
+	/** The revisions that use it, newest first. */
 	readonly revisions: readonly number[];
-	/** Objects of it in the manifests of the newest revision, the deployed one and the target of a rollback, by address. */
+	/** Addresses of the affected resources in the latest revision, the deployed revision and the rollback target. */
 	readonly objects: readonly string[];
-	/** Where the same objects are served now; null where nothing is known to take its place. */
+	/** The replacement API, or null if none is known. */
 	readonly successor: {readonly apiVersion: string; readonly kind: string} | null;
-	/** How many of the objects are live under the successor; null where that was not read. */
+	/** How many of the resources exist under the replacement API, or null if not checked. */
 	readonly live: number | null;
 };
 
-/** What fresh discovery says of the kinds that the readable revisions store. */
+/** The result of checking the kinds in all readable revisions against API discovery. */
 export type StoredApis = {
 	readonly gone: readonly GoneApi[];
-	/** Stored apiVersions whose API group did not answer: whether their kinds are gone is not known. */
+	/** Stored apiVersions whose group failed discovery, so it is unknown whether they were removed. */
 	readonly unanswered: readonly string[];
 };

@@ -1,18 +1,16 @@
 import {groupOf} from './address.ts';
 
-/** A kind in an API version. */
 export type KindVersion = {readonly apiVersion: string; readonly kind: string};
 
-/** Old apiVersion, kinds, and where the same objects are served; null where nothing takes their place. */
+/** `to` is null if the kinds were removed without a replacement. */
 type Entry = readonly [from: string, kinds: readonly string[], to: string | null];
 
 const rbac = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'];
 
 /**
-The versions that Kubernetes took away, each with the next one.
-
-From the deprecation guide of Kubernetes, up to 1.32. A version that was served beside its successor for long is listed with the next step alone; the way is followed until something is served.
-*/
+ * Removed API versions, from the Kubernetes deprecation guide up to 1.32.
+ * Each entry lists only the next version. Lookups follow the chain until they reach a version that the cluster serves.
+ */
 const table: readonly Entry[] = [
 	['extensions/v1beta1', ['Deployment', 'DaemonSet', 'ReplicaSet'], 'apps/v1'],
 	['extensions/v1beta1', ['NetworkPolicy'], 'networking.k8s.io/v1'],
@@ -50,10 +48,9 @@ const keyOf = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind
 
 const next = new Map(table.flatMap(([from, kinds, to]) => kinds.map(kind => [keyOf({apiVersion: from, kind}), to] as const)));
 
-/** Whether Kubernetes itself once served this version of a kind, and took it away. */
 export const wasTakenAway = (kind: KindVersion): boolean => next.has(keyOf(kind));
 
-/** `v1` before `v2beta1` before `v1beta2` before `v1alpha1`, as the API server ranks the versions of a definition. */
+/** Orders `v1`, `v2beta1`, `v1beta2`, `v1alpha1`, as the API server prioritizes CRD versions. */
 const rank = (apiVersion: string): readonly number[] => {
 	const found = /(?:^|\/)v(?<major>\d+)(?:(?<stage>alpha|beta)(?<minor>\d+))?$/v.exec(apiVersion)?.groups;
 	return found === undefined ? [-1, 0, 0] : [found['stage'] === undefined ? 2 : (found['stage'] === 'beta' ? 1 : 0), Number(found['major']), Number(found['minor'] ?? 0)];
@@ -65,8 +62,9 @@ const later = (a: string, b: string): number => {
 };
 
 /**
-Where the objects of a kind that is gone are served now: along the table of versions that Kubernetes took away, else the highest version in which the kind's own group still serves it, as definitions do. Null where neither is served.
-*/
+ * Finds a served replacement for a removed API version: first from the deprecation table, then the highest version of
+ * the kind in the same group, which covers CRDs. Returns null if there is none.
+ */
 export const successorOf = (kind: KindVersion, served: readonly KindVersion[]): KindVersion | null => {
 	const isServed = (candidate: KindVersion): boolean => served.some(entry => keyOf(entry) === keyOf(candidate));
 	let apiVersion = next.get(keyOf(kind)) ?? null;

@@ -1,26 +1,24 @@
 import type {JsonValue} from '../record/types.ts';
 
 /**
-What is wrong with a document. Closed; each code has words and a test.
-
-The last two harm nobody but who compares values; Helm builds such an object. With any other fault Helm cannot build the manifest that it stands in.
-*/
+ * Helm can still build a manifest with `rounded-number` or `ambiguous-key`, which only affect value comparisons. Every
+ * other error makes it reject the whole manifest.
+ */
 export type ManifestFaultCode =
 	| 'not-yaml'
-	| 'not-an-object' // A scalar or a sequence at the top, such as progress text before the first separator
+	| 'not-an-object' // A top-level scalar or sequence, such as progress output before the first separator
 	| 'no-kind'
 	| 'no-api-version'
-	| 'bad-api-version' // More than one slash, or no text
+	| 'bad-api-version' // More than one slash, or not a string
 	| 'no-name'
-	| 'bad-name' // The name is no string: an unquoted `y` or `on` is a boolean for Helm's YAML 1.1
-	| 'bad-metadata' // A label that is a number, an annotation that is a boolean and the like
-	| 'bad-items' // `items` makes an object a list, and is none itself
-	| 'nested-list' // A list as an item of a list
-	| 'glued-separator' // Text stands on the separator's own line
-	| 'rounded-number' // A whole number that Helm holds exactly and this tool does not
-	| 'ambiguous-key'; // Two keys that become one text, such as 1 and "1": chance takes one of them
+	| 'bad-name' // Not a string: an unquoted `y` or `on` is a boolean in Helm's YAML 1.1
+	| 'bad-metadata' // For example, a numeric label or a boolean annotation
+	| 'bad-items' // `items` is present but is not an array
+	| 'nested-list' // A list inside another list
+	| 'glued-separator' // Content follows `---` on the same line
+	| 'rounded-number' // An integer that Helm keeps exactly but JavaScript rounds
+	| 'ambiguous-key'; // Two keys that convert to the same string, such as 1 and "1"
 
-/** What is wrong with a document and where. */
 export type ManifestFault = {
 	readonly code: ManifestFaultCode;
 	readonly message: string;
@@ -31,35 +29,39 @@ export type ManifestFault = {
 };
 
 /**
-One object of a stored manifest, or a document that holds none.
-
-Items of a `List` are objects of their own, as Helm builds them. What could not be read is null and has a fault.
-*/
+ * One resource of a stored manifest, or a document without a resource.
+ * As in Helm, each item of a `List` is a separate resource. Unreadable fields are null and have a corresponding error.
+ */
 export type ManifestDocument = {
-	/** `empty` holds comments, nothing, or a list without items: Helm keeps such documents in the manifest and builds nothing of them. */
+	/**
+	 * `empty` is a blank or comment-only document, or a list without items. Helm stores it but builds no resource from
+	 * it.
+	 */
 	readonly content: 'object' | 'empty' | 'faulty';
 	readonly apiVersion: string | null;
 	readonly kind: string | null;
-	/** As written; null leaves it to Helm, which takes the release's namespace for a namespaced kind. */
+	/** As written in the manifest. If null, Helm uses the release namespace for namespaced kinds. */
 	readonly namespace: string | null;
 	readonly name: string | null;
-	/** Such an object gets a new name at each creation, so it has no address. */
+	/** A resource with `generateName` gets a new name each time it is created, so it has no address. */
 	readonly generateName: string | null;
 	readonly labels: Readonly<Record<string, string>>;
 	readonly annotations: Readonly<Record<string, string>>;
-	/** The template that made it, from the `# Source:` comment. */
+	/** The template path from the `# Source:` comment. */
 	readonly source: string | null;
-	/** One-based line in the whole manifest where the document, or the item of a list, begins. */
+	/** The one-based manifest line where the document or list item starts. */
 	readonly line: number;
-	/** The document as stored, without its separator; for an item of a list, the item with its indentation taken off. */
+	/** The stored text without its separator. List items are dedented. */
 	readonly text: string;
 	/**
-	The document as Helm's YAML reader types it; null for an empty document, and for a faulty one that no value could be read from.
-
-	Integers beyond 2^53 are the nearest number; where that is not the exact one, the document has the fault `rounded-number`. Parts behind YAML aliases are shared, not copied.
-	*/
+	 * The value as Helm's YAML parser types it, or null if the document is empty or unparsable. Integers beyond 2^53
+	 * that lose precision are reported as `rounded-number`. Aliased values are shared, not copied.
+	 */
 	readonly value: JsonValue;
-	/** Which item of which list kind it is, with the annotations of the document that holds the list: an uninstall reads those, and never an item's. */
+	/**
+	 * For a list item: the kind of the list, the index and the list's annotations. Uninstall reads those annotations,
+	 * never the item's own.
+	 */
 	readonly listed: {readonly kind: string; readonly index: number; readonly annotations: Readonly<Record<string, string>>} | null;
 	readonly faults: readonly ManifestFault[];
 };

@@ -5,8 +5,14 @@ type Document = Pick<ManifestDocument, 'annotations' | 'listed'>;
 
 const read = ({annotations, listed}: Document): ManifestDocument['annotations'] => listed?.annotations ?? annotations;
 
-/** What `helm.sh/resource-policy` an uninstall reads for a stored object, as it is written; null where there is none. An item of a list has that of the list, never its own (seen on 3.22.0 and 4.3.1). */
+/**
+ * The raw `helm.sh/resource-policy` value that uninstall reads, or null if unset. A list item uses the policy of its
+ * list, never its own (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const uninstallPolicy = (document: Document): string | null => resourcePolicy(read(document));
 
-/** Whether an uninstall keeps a stored object, and says so. With any other policy it leaves it as well, and does not say so (seen on both majors). */
+/**
+ * Whether uninstall keeps the resource and reports it as kept. With any other policy value, Helm leaves it behind
+ * silently (verified on Helm 3 and 4).
+ */
 export const isKeptAtUninstall = (document: Document): boolean => isKeptStored(read(document));

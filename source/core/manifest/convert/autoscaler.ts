@@ -2,7 +2,6 @@ import {type Mapping, isMapping} from '../../record/json-kinds.ts';
 import {eachAt, itemsAt, mappingAt, withKey} from './parts.ts';
 import {moved, type Convert} from './types.ts';
 
-/** Where each type of metric keeps what it measures. */
 const sources: Readonly<Record<string, string>> = {
 	Resource: 'resource',
 	ContainerResource: 'containerResource',
@@ -38,7 +37,7 @@ const sourceOf = (source: Mapping): Mapping => {
 	};
 };
 
-/** The key under which a metric keeps what it measures; null for a type that is not known. */
+/** Returns null for an unknown metric type. */
 const keyOf = ({type}: Mapping): string | null => typeof type === 'string' && Object.hasOwn(sources, type) ? sources[type]! : null;
 
 const isOld = (metric: Mapping): boolean => {
@@ -46,7 +45,10 @@ const isOld = (metric: Mapping): boolean => {
 	return key !== null && old.some(name => Object.hasOwn(mappingAt(metric, key), name));
 };
 
-/** `autoscaling/v2` says a metric's target apart from what is measured, as `v2beta2` did and `v2beta1` did not (deprecation guide of Kubernetes, 1.25). */
+/**
+ * Unlike `v2beta1`, `autoscaling/v2` and `v2beta2` put a metric's target in a separate field (Kubernetes deprecation
+ * guide, 1.25).
+ */
 export const autoscaler: Convert = value => {
 	const spec = mappingAt(value, 'spec');
 	if (!itemsAt(spec, 'metrics').some(metric => isMapping(metric) && isOld(metric))) {
@@ -57,5 +59,5 @@ export const autoscaler: Convert = value => {
 		const key = keyOf(metric);
 		return key !== null && isOld(metric) ? withKey(metric, key, sourceOf(mappingAt(metric, key))) : metric;
 	});
-	return {value: withKey(value, 'spec', metrics), flags: [moved('spec.metrics', 'say their target in a field of its own')]};
+	return {value: withKey(value, 'spec', metrics), flags: [moved('spec.metrics', 'now use a separate target field')]};
 };

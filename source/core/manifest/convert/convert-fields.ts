@@ -8,7 +8,7 @@ import {unchanged, type Convert, type Converted} from './types.ts';
 import {webhooks} from './webhooks.ts';
 import {workload} from './workloads.ts';
 
-/** By the group that the objects go to, and their kind. */
+/** Keyed by target group and kind. */
 const byKind: Readonly<Record<string, Convert>> = {
 	'apps/Deployment': workload,
 	'apps/DaemonSet': workload,
@@ -28,14 +28,14 @@ const byKind: Readonly<Record<string, Convert>> = {
 	'flowcontrol.apiserver.k8s.io/PriorityLevelConfiguration': priorityLevel,
 };
 
-/** The one step at which the old names still hold: Ingress of `networking.k8s.io/v1beta1` is that of `extensions/v1beta1`. */
+/** Ingress has the same schema in `networking.k8s.io/v1beta1` as in `extensions/v1beta1`. */
 const isSameShape = (kind: string, to: string): boolean => kind === 'Ingress' && to === 'networking.k8s.io/v1beta1';
 
 /**
-Brings the fields of an object to another version of its kind, as the deprecation guide of Kubernetes asks; its apiVersion stays.
-
-Kinds that are the same in both come as they are. Of a kind that a definition makes nothing is known: whether its versions have the same fields is the definition's to say.
-*/
+ * Converts the fields of a resource to another API version, following the Kubernetes deprecation guide. Does not change
+ * `apiVersion`.
+ * Kinds with an unchanged schema are returned as is, and so are custom resources, whose schemas are unknown here.
+ */
 export const convertFields = (value: Mapping, {kind}: KindVersion, to: string): Converted => {
 	const key = `${groupOf(to)}/${kind}`;
 	return Object.hasOwn(byKind, key) && !isSameShape(kind, to) ? byKind[key]!(value) : unchanged(value);

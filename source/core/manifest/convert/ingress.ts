@@ -22,13 +22,13 @@ const pathOf = (path: Mapping): Mapping => {
 const flagsOf = (spec: Mapping): readonly FieldFlag[] => {
 	const paths = itemsAt(spec, 'rules').flatMap(rule => isMapping(rule) ? itemsAt(mappingAt(rule, 'http'), 'paths') : []).filter(path => isMapping(path));
 	return [
-		...Object.hasOwn(spec, 'backend') ? [moved('spec.backend', 'is called spec.defaultBackend')] : [],
-		...paths.some(path => isOldBackend(mappingAt(path, 'backend'))) || isOldBackend(mappingAt(spec, 'backend')) ? [moved('backend.serviceName, backend.servicePort', 'are backend.service.name and backend.service.port')] : [],
-		...paths.some(path => !Object.hasOwn(path, 'pathType')) ? [moved('spec.rules[].http.paths[].pathType', 'must be said; it was ImplementationSpecific')] : [],
+		...Object.hasOwn(spec, 'backend') ? [moved('spec.backend', 'is renamed to spec.defaultBackend')] : [],
+		...paths.some(path => isOldBackend(mappingAt(path, 'backend'))) || isOldBackend(mappingAt(spec, 'backend')) ? [moved('backend.serviceName, backend.servicePort', 'become backend.service.name and backend.service.port')] : [],
+		...paths.some(path => !Object.hasOwn(path, 'pathType')) ? [moved('spec.rules[].http.paths[].pathType', 'is now required; the old default was ImplementationSpecific')] : [],
 	];
 };
 
-/** `networking.k8s.io/v1` names backends otherwise and wants a type for each path (deprecation guide of Kubernetes, 1.22). */
+/** `networking.k8s.io/v1` renames the backend fields and requires `pathType` (Kubernetes deprecation guide, 1.22). */
 export const ingress: Convert = value => {
 	const spec = mappingAt(value, 'spec');
 	const flags = flagsOf(spec);

@@ -8,14 +8,16 @@ import {successorOf, wasTakenAway, type KindVersion} from '../successors.ts';
 import {convertFields} from './convert-fields.ts';
 import type {FieldFlag} from './types.ts';
 
-/** What an API server serves now. */
 export type ServedNow = {
 	readonly kinds: readonly KindVersion[];
-	/** Groups that did not answer: whether a kind of theirs is gone is not known. */
+	/** API groups whose discovery failed, so it is unknown whether their kinds were removed. */
 	readonly silent: ReadonlySet<string>;
 };
 
-/** What becomes of one stored object. `to` is null where its document goes: Kubernetes has nothing in its place (`taken-away`), or its definition is gone. */
+/**
+ * The migration of one stored resource. `to` is null if its document is dropped, because Kubernetes removed the kind
+ * without a replacement (`taken-away`) or its CRD was deleted.
+ */
 export type Move = KindVersion & {
 	/** `KIND/NAME`. */
 	readonly object: string;
@@ -31,7 +33,7 @@ export type MappedManifest =
 const isGone = ({apiVersion, kind}: KindVersion, {kinds, silent}: ServedNow): boolean =>
 	!silent.has(groupOf(apiVersion)) && !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
 
-/** Where the objects of a kind go; null for one that stays. */
+/** Returns null if the kind needs no migration. */
 const wayOf = (kind: KindVersion, served: ServedNow): Pick<Move, 'to' | 'why'> | null => {
 	if (!isGone(kind, served)) {
 		return null;
@@ -51,7 +53,7 @@ const mapObject = (value: Mapping, own: KindVersion, served: ServedNow): Mapped 
 		return {value, moves: []};
 	}
 
-	const object = `${own.kind}/${headOf(value).name ?? headOf(value).generateName ?? 'without a name'}`;
+	const object = `${own.kind}/${headOf(value).name ?? headOf(value).generateName ?? '(unnamed)'}`;
 	if (way.to === null) {
 		return {value: null, moves: [{...own, ...way, object, flags: []}]};
 	}
@@ -65,7 +67,7 @@ const mapObject = (value: Mapping, own: KindVersion, served: ServedNow): Mapped 
 	};
 };
 
-/** An item that says neither kind nor apiVersion has those of its list, as Helm takes lists apart. */
+/** As in Helm, a list item with neither kind nor apiVersion inherits them from the list. */
 const kindIn = (value: Mapping, inherited: KindVersion): KindVersion => {
 	const {apiVersion, kind} = headOf(value);
 	return apiVersion === null && kind === null ? inherited : {apiVersion: apiVersion ?? '', kind: kind ?? ''};
@@ -90,10 +92,11 @@ const mapList = (list: Mapping, own: KindVersion, served: ServedNow): Mapped => 
 const mapValue = (value: Mapping, own: KindVersion, served: ServedNow): Mapped => isList(value) ? mapList(value, own, served) : mapObject(value, own, served);
 
 /**
-Maps every object of a stored manifest whose version the API server serves no more to where it is served now, with the fields of that version as far as they can be said there.
-
-Objects are found as Helm finds them: by what YAML means, so that the order of keys, quotes, comments and line ends do not matter, and items of lists one by one. A kind that nothing takes the place of goes with its document; so does one whose definition is gone, which `why` tells apart. The same for the manifest of a hook.
-*/
+ * Migrates resources in a release or hook manifest from removed API versions to served ones, converting fields where
+ * possible.
+ * Documents are parsed as Helm parses them, so key order, quoting, comments and line endings do not matter, and list
+ * items are handled individually. Resources without a replacement API are dropped.
+ */
 export const mapVersions = (manifest: string, served: ServedNow): MappedManifest => {
 	const moves: Move[] = [];
 	const edited = editManifest(manifest, (value): Edited => {

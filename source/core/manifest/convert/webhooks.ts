@@ -3,7 +3,7 @@ import type {JsonValue} from '../../record/types.ts';
 import {eachAt, itemsAt} from './parts.ts';
 import {lost, moved, type Convert} from './types.ts';
 
-/** What `v1beta1` took where nothing was said, and `v1` takes otherwise or wants said. */
+/** `v1beta1` defaults for fields that `v1` requires or defaults differently. */
 const unsaid: ReadonlyArray<readonly [string, JsonValue]> = [
 	['failurePolicy', 'Ignore'],
 	['matchPolicy', 'Exact'],
@@ -15,15 +15,18 @@ const said = (webhook: Mapping): Mapping => ({...webhook, ...Object.fromEntries(
 
 const isQuiet = (webhook: Mapping): boolean => webhook['sideEffects'] === 'None' || webhook['sideEffects'] === 'NoneOnDryRun';
 
-/** `admissionregistration.k8s.io/v1` has other defaults, and takes no webhook of which nobody says that a dry run is safe (deprecation guide of Kubernetes, 1.22). */
+/**
+ * `admissionregistration.k8s.io/v1` changes several defaults and requires webhooks to be safe for dry runs (Kubernetes
+ * deprecation guide, 1.22).
+ */
 export const webhooks: Convert = value => {
 	const all = itemsAt(value, 'webhooks').filter(webhook => isMapping(webhook));
 	const missing = unsaid.filter(([key]) => all.some(webhook => !Object.hasOwn(webhook, key)));
 	return {
 		value: missing.length === 0 ? value : eachAt(value, 'webhooks', said),
 		flags: [
-			...missing.map(([key, was]) => moved(`webhooks[].${key}`, `is said: it was ${JSON.stringify(was)}, and would be something else`)),
-			...all.every(webhook => isQuiet(webhook)) ? [] : [lost('webhooks[].sideEffects', 'must be None or NoneOnDryRun, which only its author knows')],
+			...missing.map(([key, was]) => moved(`webhooks[].${key}`, `is set to its old default ${JSON.stringify(was)}, which no longer applies`)),
+			...all.every(webhook => isQuiet(webhook)) ? [] : [lost('webhooks[].sideEffects', 'must be None or NoneOnDryRun; ask the webhook author which applies')],
 		],
 	};
 };

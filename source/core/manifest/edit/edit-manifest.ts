@@ -3,17 +3,17 @@ import type {JsonValue} from '../../record/types.ts';
 import {readDocument} from '../read-document.ts';
 import {rewriteYaml} from './rewrite-yaml.ts';
 
-/** What becomes of a document: the value that it is to have, or that it goes. The value that it has leaves it alone. */
+/** Replaces or removes a document. Returning the original value leaves its text untouched. */
 export type Edited = {readonly keep: true; readonly value: JsonValue} | {readonly keep: false};
 
 export type EditedManifest =
 	| {readonly ok: true; readonly manifest: string}
-	/** The one-based line of a document of which the text cannot be changed alone. */
+	/** The one-based line of a document that cannot be edited safely in place. */
 	| {readonly ok: false; readonly line: number};
 
 type Piece = {readonly start: number; readonly end: number; readonly text: string};
 
-/** The piece of the manifest that is put anew for a document; null for one that stays, `false` for one that cannot be changed. */
+/** Returns null if the document is unchanged, or false if it cannot be rewritten. */
 const pieceOf = (chunk: Chunk, edit: (value: JsonValue) => Edited): Piece | null | false => {
 	const read = readDocument(chunk);
 	if (!read.ok || read.value === null) {
@@ -36,10 +36,9 @@ const pieceOf = (chunk: Chunk, edit: (value: JsonValue) => Edited): Piece | null
 };
 
 /**
-Changes documents of a stored manifest one by one, and leaves every other byte of it alone.
-
-`edit` gets each document as Helm reads it, lists whole; one that is no YAML is left as it is.
-*/
+ * Edits individual documents of a manifest and preserves every other byte.
+ * `edit` receives each document as Helm parses it, without flattening lists. Invalid YAML is left unchanged.
+ */
 export const editManifest = (manifest: string, edit: (value: JsonValue) => Edited): EditedManifest => {
 	let result = '';
 	let position = 0;

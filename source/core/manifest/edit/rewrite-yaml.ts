@@ -1,4 +1,4 @@
-/** Changes single values in the text of a YAML document and leaves the rest alone: order of keys, quotes, comments, blanks. */
+/** Edits values in YAML text while preserving key order, quoting, comments and whitespace. */
 import {sameValue} from '../../record/same-value.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
@@ -7,12 +7,12 @@ import {readYaml} from '../read-yaml.ts';
 import type {Places, Range} from '../yaml/composer.ts';
 import {writeScalar} from './write-scalar.ts';
 
-/** Text to put in place of a range; an empty range is an insertion. */
+/** Replacement text for a range. An empty range is an insertion. */
 type Edit = Range & {readonly text: string};
 
 type Source = {readonly text: string; readonly places: Places};
 
-/** Where the value behind a key begins: behind the colon. Null where no colon is found, as behind a key that stands on a line of its own. */
+/** Returns the offset after the key's colon, or null if there is none, as with a key on its own line. */
 const behindKey = (text: string, {start, end}: Range): number | null => {
 	const entry = text.slice(start, end);
 	const key = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')\s*:/v.exec(entry) ?? /^[^\n]*?:(?=[\s,\[\]\{\}]|$)/v.exec(entry);
@@ -21,7 +21,7 @@ const behindKey = (text: string, {start, end}: Range): number | null => {
 
 const startsFlow = (text: string, first: number): boolean => /\{\s*$/v.test(text.slice(0, first));
 
-/** Puts a key before the first entry of a mapping, at the same column. */
+/** Inserts a key before the first entry of a mapping, with the same indentation. */
 const insertion = ({text}: Source, first: Range, key: string, value: JsonValue): Edit => {
 	const {start} = first;
 	const pair = `${startsFlow(text, start) ? JSON.stringify(key) : writeScalar(key, '')}: ${isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, '')}`;
@@ -34,7 +34,7 @@ const insertion = ({text}: Source, first: Range, key: string, value: JsonValue):
 	return {start, end: start, text: `${pair}${newline}${' '.repeat(column)}`};
 };
 
-/** Takes an entry out together with the blanks up to the next one, or from the one before; null for the only one. */
+/** Removes an entry and the whitespace between it and its neighbor. Returns null if it is the only entry. */
 const removal = (ranges: readonly Range[], gone: Range): Edit | null => {
 	const index = ranges.indexOf(gone);
 	const [before, after] = [ranges[index - 1], ranges[index + 1]];
@@ -49,13 +49,13 @@ const replacement = ({text}: Source, {start, end}: Range, wanted: JsonValue): Ed
 	const old = text.slice(start, end);
 	const blank = /^\s*/v.exec(old)![0];
 	const value = isMapping(wanted) || isList(wanted) ? JSON.stringify(wanted) : writeScalar(wanted, old.trim());
-	// What stood on lines of its own goes behind its key
+	// A value that was on separate lines moves onto the line of its key.
 	return blank === '' || blank.includes('\n')
 		? {start, end, text: text[start - 1] === ':' ? ` ${value}` : value}
 		: {start: start + blank.length, end, text: value};
 };
 
-/** The edits that make a mapping what is wanted; null where single keys cannot be told apart in the text. */
+/** Returns null if the individual keys cannot be located in the text. */
 const ofMapping = (source: Source, value: Readonly<Record<string, JsonValue>>, wanted: Readonly<Record<string, JsonValue>>): readonly Edit[] | null => {
 	const places = source.places.get(value);
 	const names = new Set([...Object.keys(value), ...Object.keys(wanted)]);
@@ -81,7 +81,7 @@ type Entries = {readonly source: Source; readonly places: ReadonlyMap<string | n
 
 type KeyChange = {readonly name: string; readonly old: JsonValue | undefined; readonly next: JsonValue | undefined};
 
-/** The edits of one key; null where its place is not known. Of a key that is not there `old` is undefined, of one that goes `next`. */
+/** Returns null if the key cannot be located. `old` is undefined for an added key, and `next` for a removed one. */
 const ofKey = ({source, places, ranges}: Entries, {name, old, next}: KeyChange): readonly Edit[] | null => {
 	if (old === undefined) {
 		return [insertion(source, ranges[0]!, name, next!)];
@@ -117,7 +117,7 @@ const ofList = (source: Source, value: readonly JsonValue[], wanted: readonly Js
 	});
 };
 
-/** The edits inside of a collection; null where it is written anew as a whole. */
+/** Returns null if the collection must be replaced as a whole. */
 const inner = (source: Source, value: JsonValue, wanted: JsonValue): readonly Edit[] | null => {
 	if (isMapping(value) && isMapping(wanted)) {
 		return ofMapping(source, value, wanted);
@@ -142,10 +142,11 @@ const applied = (text: string, edits: readonly Edit[]): string => {
 };
 
 /**
-The text of a document, changed so that Helm reads `wanted` from it. What does not change keeps its text, comments and quotes too; a part that is replaced whole is written in one line.
-
-The result is read again: null where it does not say what is wanted and nothing else. So it is behind an alias that stands in two places, and where a whole number that JavaScript rounds would be written anew.
-*/
+ * Rewrites a document so that Helm parses it as `desired`. Unchanged parts keep their text, and a replaced collection
+ * is written on one line.
+ * The result is verified by parsing it again. Returns null if the edit would change anything else, such as a value
+ * shared through an alias or an integer that JavaScript rounds.
+ */
 export const rewriteYaml = (text: string, wanted: JsonValue): string | null => {
 	const read = readYaml(linesOf(text), {hasPlaces: true});
 	if (!read.ok || read.places === null) {

@@ -2,7 +2,7 @@ import type {JsonValue} from '../../record/types.ts';
 import {linesOf} from '../read-document.ts';
 import {readYaml} from '../read-yaml.ts';
 
-/** Whether a text stands for itself without quotes, in a block and between brackets: for Helm's YAML 1.1 `y` does not. */
+/** Whether a string needs no quotes in either block or flow context. For example, `y` needs them in Helm's YAML 1.1. */
 const isPlain = (text: string): boolean => {
 	if (!/^[\w.][\w\-.\/]*$/v.test(text)) {
 		return false;
@@ -12,7 +12,7 @@ const isPlain = (text: string): boolean => {
 	return read.ok && read.value === text;
 };
 
-/** Writes a scalar in the manner of the text that it takes the place of: in the same quotes, or in none where none are needed. */
+/** Serializes a scalar in the quoting style of the text it replaces, adding quotes if necessary. */
 export const writeScalar = (value: JsonValue, old: string): string => {
 	if (typeof value !== 'string') {
 		return JSON.stringify(value);

@@ -26,7 +26,7 @@ const readIncrement = (scan: Scan): number | null => {
 	return char - code.zero;
 };
 
-/** Reads what stands behind `|` or `>`; null where it is no header, and the scan has failed. */
+/** Reads the indicators after `|` or `>`. Fails the scan and returns null if they are invalid. */
 const readHeader = (scan: Scan): Header | null => {
 	const before = readChomp(scan);
 	const increment = readIncrement(scan);
@@ -40,7 +40,7 @@ const readHeader = (scan: Scan): Header | null => {
 	}
 
 	if (increment === 0 || !isBreakOrEnd(at(scan))) {
-		fail(scan, 'the line that opens a block of text holds something else too');
+		fail(scan, 'invalid block scalar header');
 		return null;
 	}
 
@@ -51,7 +51,10 @@ const readHeader = (scan: Scan): Header | null => {
 	return {chomp, increment: increment ?? 0};
 };
 
-/** Moves past indentation and empty lines, and returns the breaks of those lines; null where a tab indents. An `indent` of 0 is not known yet. */
+/**
+ * Skips indentation and blank lines and returns their line breaks, or null if a tab is used as indentation. An `indent`
+ * of 0 means not yet detected.
+ */
 const skipEmptyLines = (scan: Scan, indent: number): {readonly breaks: string; readonly widest: number} | null => {
 	let breaks = '';
 	let widest = 0;
@@ -75,7 +78,7 @@ const skipEmptyLines = (scan: Scan, indent: number): {readonly breaks: string; r
 	}
 };
 
-/** Scans a literal (`|`) or folded (`>`) block of text. */
+/** Scans a literal (`|`) or folded (`>`) block scalar. */
 export const scanBlockScalar = (scan: Scan, isFolded: boolean): void => {
 	const start = scan.position;
 	scan.position++;
@@ -110,7 +113,7 @@ export const scanBlockScalar = (scan: Scan, isFolded: boolean): void => {
 	}
 
 	if (empty === null) {
-		fail(scan, 'a tab stands where spaces must indent a block of text');
+		fail(scan, 'a block scalar is indented with a tab instead of spaces');
 		return;
 	}
 

@@ -1,4 +1,3 @@
-/** Collections by indentation. */
 import type {JsonValue} from '../../record/types.ts';
 import {addItem, addPair, valueUnless, type Collected, type Stops} from './collections.ts';
 import {nothing, refuse, settle, type Composer} from './composer.ts';
@@ -9,7 +8,7 @@ const blockStops: Stops = new Set(['key', 'value', 'block-end', 'stop']);
 const entryStops: Stops = new Set(['entry', 'block-end', 'stop']);
 const indentlessStops: Stops = new Set(['entry', 'key', 'value', 'block-end', 'stop']);
 
-/** Reads a mapping, from its first token to its `block-end`. */
+/** Consumes tokens up to and including the mapping's `block-end`. */
 export function blockMapping(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const draft: Draft = {};
@@ -30,7 +29,7 @@ export function blockMapping(composer: Composer): JsonValue {
 	}
 
 	if (peek(scan).kind !== 'block-end') {
-		return refuse(composer, 'something stands where a key is due', peek(scan).start);
+		return refuse(composer, 'expected a mapping key', peek(scan).start);
 	}
 
 	take(scan);
@@ -38,7 +37,7 @@ export function blockMapping(composer: Composer): JsonValue {
 	return draft;
 }
 
-/** Reads a list that is indented deeper than what holds it. */
+/** Parses a sequence that is indented further than its parent. */
 export function blockSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const collected: Collected = {items: [], size: 1};
@@ -50,7 +49,7 @@ export function blockSequence(composer: Composer): JsonValue {
 	}
 
 	if (peek(scan).kind !== 'block-end') {
-		return refuse(composer, 'something stands where an item of a list is due', peek(scan).start);
+		return refuse(composer, 'expected a list item', peek(scan).start);
 	}
 
 	take(scan);
@@ -58,7 +57,7 @@ export function blockSequence(composer: Composer): JsonValue {
 	return collected.items;
 }
 
-/** Reads a list whose dashes stand at the column of the key that holds it. It has no tokens of its own around its items. */
+/** Parses a sequence whose dashes align with its parent key. Such a sequence has no start or end token. */
 export function indentlessSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const collected: Collected = {items: [], size: 1};

@@ -1,4 +1,4 @@
-/** Character classes of YAML 1.1, by code. A position behind the end of a text has code NaN, which counts as an end wherever an end counts. */
+/** Code points with a meaning in YAML 1.1. NaN represents the end of the input. */
 
 export const code = {
 	tab: 0x09,
@@ -37,24 +37,26 @@ export const code = {
 
 const breaksBeyondAscii: ReadonlySet<number> = new Set([code.nextLine, code.lineSeparator, code.paragraphSeparator]);
 
-/** Whether a line ends here: YAML 1.1 counts NEL, LS and PS too. */
+/** YAML 1.1 also treats NEL, LS and PS as line breaks. */
 export const isBreak = (char: number): boolean => char <= code.carriageReturn ? char === code.lineFeed || char === code.carriageReturn : char >= code.nextLine && breaksBeyondAscii.has(char);
 
 export const isBlank = (char: number): boolean => char === code.space || char === code.tab;
 
-/** A line break or the end of the text. */
 export const isBreakOrEnd = (char: number): boolean => isBreak(char) || Number.isNaN(char);
 
-/** A blank, a line break or the end of the text: what must follow most indicators. */
+/** Most indicators must be followed by whitespace or the end of the input. */
 export const isGap = (char: number): boolean => isBlank(char) || isBreakOrEnd(char);
 
-/** What the names of anchors and tag handles are made of. */
+/** Characters allowed in anchor names and tag handles. */
 export const isWord = (char: number): boolean => (char >= 0x61 && char <= 0x7A) || (char >= 0x41 && char <= 0x5A) || (char >= code.zero && char <= code.nine) || char === 0x5F || char === code.minus;
 
 export const isDigit = (char: number): boolean => char >= code.zero && char <= code.nine;
 
-/** Control characters and non-characters, which Helm's reader refuses wherever they stand (`control characters are not allowed`). Byte order marks are none of them. */
+/**
+ * Control characters and noncharacters, which Helm rejects anywhere (`control characters are not allowed`). Byte order
+ * marks are allowed.
+ */
 const forbidden = /[^\t\n\r\u{20}-\u{7E}\u{85}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/v;
 
-/** Where the first character stands that no YAML may hold; -1 for nowhere. */
+/** Returns the offset of the first forbidden character, or -1. */
 export const findForbidden = (text: string): number => text.search(forbidden);

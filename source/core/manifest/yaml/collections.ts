@@ -1,4 +1,3 @@
-/** What block and flow collections share: items, pairs and merge keys. */
 import type {JsonValue} from '../../record/types.ts';
 import {notePlace, nothing, readScalar, type Composer, type Context, refuse} from './composer.ts';
 import {keyText, merge, setKey, type Draft} from './mapping.ts';
@@ -6,16 +5,16 @@ import type {ScalarType} from './resolve.ts';
 import type {TokenKind} from './scan.ts';
 import {peek, take} from './tokens.ts';
 
-/** Tokens before which a value is left out. */
+/** Tokens that indicate an omitted value when they appear in its position. */
 export type Stops = ReadonlySet<TokenKind>;
 
-/** Any node. A lone scalar is most of them, and costs no generator. */
+/** Most nodes are simple scalars, so they take a fast path. */
 function anyNode(composer: Composer, context: Context): JsonValue {
 	const {scan} = composer;
 	return peek(scan).kind === 'scalar' ? readScalar(composer, take(scan), '') : composer.compose(composer, context);
 }
 
-/** A node in the place of a value. JSON knows neither infinity nor a minus zero. */
+/** Parses a node as a JSON value: infinity and NaN are rejected, and -0 becomes 0. */
 export function valueNode(composer: Composer, context: Context): JsonValue {
 	const {start} = peek(composer.scan);
 	const value = anyNode(composer, context);
@@ -24,7 +23,7 @@ export function valueNode(composer: Composer, context: Context): JsonValue {
 	}
 
 	if (!Number.isFinite(value)) {
-		return refuse(composer, 'a value is infinite or no number, and JSON cannot hold it', start);
+		return refuse(composer, 'infinity and NaN cannot be converted to JSON', start);
 	}
 
 	const {digits} = composer.node;
@@ -35,10 +34,10 @@ export function valueNode(composer: Composer, context: Context): JsonValue {
 	return value === 0 ? 0 : value;
 }
 
-/** A list while it is read, with its size in nodes. */
+/** A sequence being parsed, with its size in nodes. */
 export type Collected = {readonly items: JsonValue[]; size: number};
 
-/** A value, or null where one of these tokens comes instead. */
+/** Returns null if the next token is a terminator. */
 export function valueUnless(composer: Composer, stops: Stops, context: Context): JsonValue {
 	return stops.has(peek(composer.scan).kind) ? nothing(composer) : valueNode(composer, context);
 }
@@ -52,7 +51,9 @@ export const addItem = (composer: Composer, {items}: Collected, start: number, v
 
 const isMappingNode = (composer: Composer, value: JsonValue): value is Readonly<Record<string, JsonValue>> => composer.node.type === 'mapping' && value !== null;
 
-/** Adds what stands behind a merge key: a mapping, an alias of one, or a list of these, whose first ones win. */
+/**
+ * Applies a `<<` merge key. Its value is a mapping, an alias of one, or a list of those, in which earlier entries win.
+ */
 const addMerged = (composer: Composer, draft: Draft, value: JsonValue, start: number): void => {
 	const add = (source: Readonly<Record<string, JsonValue>>): void => {
 		if (!merge(composer.keyTypes, draft, source)) {
@@ -75,7 +76,7 @@ const addMerged = (composer: Composer, draft: Draft, value: JsonValue, start: nu
 	}
 };
 
-/** Composes a key, then by `readValue` its value, and adds both. Returns the size of the pair. */
+/** Parses a key, calls `readValue` and adds the pair. Returns the size of the pair in nodes. */
 export function addPair(composer: Composer, draft: Draft, key: {readonly context: Context; readonly stops: Stops}, readValue: () => JsonValue): number {
 	const {scan} = composer;
 	const {start} = peek(scan);
@@ -90,7 +91,7 @@ export function addPair(composer: Composer, draft: Draft, key: {readonly context
 	const value = readValue();
 	const text = keyText(type, keyValue, digits);
 	if (text === null) {
-		refuse(composer, 'a key is empty, a collection or too big a number', start);
+		refuse(composer, 'a mapping key cannot be null, a collection or an integer larger than int64', start);
 		return 0;
 	}
 

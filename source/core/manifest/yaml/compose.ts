@@ -6,10 +6,9 @@ import {flowMapping, flowSequence} from './flows.ts';
 import type {Scan, Token, TokenKind} from './scan.ts';
 import {peek, take} from './tokens.ts';
 
-/** What is said of a text that is nested deeper than this tool follows it. */
-export const tooDeep = 'it is nested deeper than this tool reads';
+export const tooDeep = 'the maximum nesting depth was exceeded';
 
-/** How deep collections are followed into each other. Helm follows ten thousand levels; nothing that lives in a cluster is a hundredth as deep, and each level takes several calls of ours. */
+/** Helm allows 10,000 levels, but each level costs several stack frames here, and real resources stay below 100. */
 const deepest = 400;
 
 const documentStops: Stops = new Set(['version', 'tag-handle', 'document-start', 'document-end', 'stop']);
@@ -42,7 +41,7 @@ const collectionOf = (kind: TokenKind, context: Context): ((composer: Composer) 
 	}
 };
 
-/** A node behind its anchor and tag. */
+/** Parses the content that follows a node's anchor and tag. */
 function content(composer: Composer, context: Context, {tag, hasProperties}: {readonly tag: string; readonly hasProperties: boolean}): JsonValue {
 	const {scan} = composer;
 	const token = peek(scan);
@@ -71,7 +70,7 @@ function content(composer: Composer, context: Context, {tag, hasProperties}: {re
 const tagOf = (composer: Composer, {text, suffix, start}: Token): string => {
 	const prefix = text === '' ? '' : composer.handles.get(text);
 	if (prefix === undefined) {
-		refuse(composer, 'a tag has a prefix that nothing declares', start);
+		refuse(composer, 'a tag uses an undeclared handle', start);
 	}
 
 	return (prefix ?? '') + suffix;
@@ -112,7 +111,7 @@ function node(composer: Composer, context: Context): JsonValue {
 	return value;
 }
 
-/** Takes the directives before a document; they need its `---`. */
+/** Consumes the directives before a document. They must be followed by `---`. */
 const directives = (composer: Composer): void => {
 	const {scan} = composer;
 	let hasVersion = false;
@@ -121,21 +120,21 @@ const directives = (composer: Composer): void => {
 		if (kind === 'tag-handle') {
 			composer.handles.set(text, suffix);
 		} else if (hasVersion || !/^0?1\.0?1$/v.test(text)) {
-			refuse(composer, hasVersion ? 'it names its version of YAML twice' : 'it asks for another version of YAML than 1.1', start);
+			refuse(composer, hasVersion ? 'duplicate %YAML directive' : 'only YAML version 1.1 is supported', start);
 		} else {
 			hasVersion = true;
 		}
 	}
 
 	if (peek(scan).kind !== 'document-start') {
-		refuse(composer, 'a document mark is missing behind a line that starts with %', peek(scan).start);
+		refuse(composer, 'expected --- after a % directive', peek(scan).start);
 	}
 };
 
-/** A document as it was composed, and where its content begins. */
+/** A parsed document and the offset where its content starts. */
 export type Composed = {readonly value: JsonValue; readonly start: number; readonly composer: Composer};
 
-/** Composes the first document of a text and says where its content begins; everything behind it does not exist for Helm. */
+/** Parses only the first document, because Helm ignores everything after it. */
 export function composeDocument(scan: Scan, hasPlaces: boolean): Composed {
 	const composer = createComposer(scan, hasPlaces, node);
 	const {kind} = peek(scan);
@@ -154,6 +153,6 @@ export function composeDocument(scan: Scan, hasPlaces: boolean): Composed {
 
 	const {start} = peek(scan);
 	const value = isExplicit && documentStops.has(peek(scan).kind) ? nothing(composer) : valueNode(composer, 'block');
-	peek(scan); // A fault in what follows at once counts
+	peek(scan); // A syntax error in the next token also fails the document.
 	return {value, start, composer};
 }

@@ -1,6 +1,7 @@
 /**
-A float as a key of a mapping: Helm's reader prints it with the digits of a 32-bit float (`strconv.FormatFloat(f, 'g', -1, 32)`), so `1e3` is `1000` and `16777217.0` is `1.6777216e+07`.
-*/
+ * Helm formats a float mapping key with 32-bit precision (`strconv.FormatFloat(f, 'g', -1, 32)`), so `1e3` becomes
+ * `1000` and `16777217.0` becomes `1.6777216e+07`.
+ */
 export const floatKey = (value: number): string => {
 	if (Number.isNaN(value)) {
 		return '.nan';
@@ -20,7 +21,7 @@ export const floatKey = (value: number): string => {
 	return exponent < -4 || exponent >= 6 ? scientific(mantissa, exponent) : plain(mantissa, exponent);
 };
 
-/** The fewest digits that still name this 32-bit float, in the form `d.ddde±x`. */
+/** The shortest `d.ddde±x` form that round-trips as a 32-bit float. */
 const shortest = (value: number): string => {
 	for (let digits = 0; digits < 9; digits++) {
 		const text = value.toExponential(digits);

@@ -1,4 +1,3 @@
-/** Collections in brackets. */
 import type {JsonValue} from '../../record/types.ts';
 import {addItem, addPair, valueNode, valueUnless, type Collected, type Stops} from './collections.ts';
 import {nothing, refuse, settle, unclosed, type Composer} from './composer.ts';
@@ -8,7 +7,7 @@ import {peek, take} from './tokens.ts';
 const listStops: Stops = new Set(['flow-entry', 'flow-sequence-end', 'stop']);
 const mappingStops: Stops = new Set(['flow-entry', 'flow-mapping-end', 'stop']);
 
-/** Moves past the comma between two parts of a flow collection; false where there is none. */
+/** Consumes the comma between two flow entries. Fails the parse and returns false if it is missing. */
 const nextPart = (composer: Composer, isFirst: boolean): boolean => {
 	const {scan} = composer;
 	if (isFirst) {
@@ -39,7 +38,7 @@ function nothingThere(composer: Composer): JsonValue {
 	return nothing(composer);
 }
 
-/** `[a: b]` holds a mapping of one pair. */
+/** `[a: b]` is a sequence that contains a single-pair mapping. */
 function flowPair(composer: Composer): JsonValue {
 	const draft: Draft = {};
 	take(composer.scan);
@@ -49,7 +48,6 @@ function flowPair(composer: Composer): JsonValue {
 	return draft;
 }
 
-/** Reads a list in brackets. */
 export function flowSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const collected: Collected = {items: [], size: 1};
@@ -67,7 +65,6 @@ export function flowSequence(composer: Composer): JsonValue {
 	return collected.items;
 }
 
-/** Reads a mapping in braces. */
 export function flowMapping(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const draft: Draft = {};

@@ -3,7 +3,7 @@ const forms: ReadonlyArray<{readonly form: RegExp; readonly prefix: string}> = [
 	{form: /^(?<sign>[+\-]?)0x(?<digits>\p{ASCII_Hex_Digit}+)$/iv, prefix: '0x'},
 	{form: /^(?<sign>[+\-]?)0o?(?<digits>[0-7]+)$/iv, prefix: '0o'},
 	{form: /^(?<sign>[+\-]?)0b(?<digits>[01]+)$/iv, prefix: '0b'},
-	// Go's parser of prefixed integers refuses a sign behind the prefix; Helm's reader then takes it all the same.
+	// Go's integer parser rejects a sign after the prefix, but Helm's YAML parser accepts it.
 	{form: /^0b(?<sign>[+\-])(?<digits>[01]+)$/v, prefix: '0b'},
 ];
 
@@ -12,10 +12,10 @@ const mostSigned = (2n ** 63n) - 1n;
 const most = (2n ** 64n) - 1n;
 
 /**
-Reads an integer as Go's `strconv.ParseInt` does with base 0, underscores taken out before: decimal, `0x`, `0o`, `0b`, and octal with a leading zero.
-
-Null for what is none, or does not fit into 64 bits; with a sign, into 64 bits with one.
-*/
+ * Parses like Go's `strconv.ParseInt` with base 0: decimal, `0x`, `0o`, `0b`, and octal with a leading zero.
+ * Underscores must already be removed.
+ * Returns null if the text is not an integer or overflows uint64 (int64 if it has a sign).
+ */
 export const readInteger = (text: string): bigint | null => {
 	for (const {form, prefix} of forms) {
 		const groups = form.exec(text)?.groups;

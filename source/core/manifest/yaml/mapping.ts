@@ -3,13 +3,15 @@ import type {JsonValue} from '../../record/types.ts';
 import {floatKey} from './float-key.ts';
 import type {ScalarType} from './resolve.ts';
 
-/** Types of the keys that were no text, by mapping; a mapping with text keys alone is not in it. */
+/** The original key types of each mapping that has a non-string key. */
 export type KeyTypes = Map<object, Map<string, ScalarType>>;
 
-/** A mapping while it is read. */
 export type Draft = Record<string, JsonValue>;
 
-/** The text that a key becomes in JSON; null for one that Helm refuses: nothing, a collection, an integer over int64. `digits` is the exact text of an integer that a number cannot hold. */
+/**
+ * Converts a key to its JSON string. Returns null for keys that Helm rejects: null, collections and integers above
+ * int64. `digits` is the exact form of an unsafe integer.
+ */
 export const keyText = (type: string, value: JsonValue, digits: string | null): string | null => {
 	switch (type) {
 		case 'string': {
@@ -31,7 +33,10 @@ export const keyText = (type: string, value: JsonValue, digits: string | null): 
 	}
 };
 
-/** Sets a key, the last one winning. Returns false where a key of another type has the same text, such as `1` and `"1"`: which of them wins in Helm is chance. */
+/**
+ * The last duplicate wins. Returns false if a key of another type has the same string form, such as `1` and `"1"`,
+ * because Helm then picks one at random.
+ */
 export const setKey = (types: KeyTypes, draft: Draft, key: {readonly text: string; readonly type: ScalarType}, value: JsonValue): boolean => {
 	const {text, type} = key;
 	const known = types.get(draft);
@@ -46,7 +51,10 @@ export const setKey = (types: KeyTypes, draft: Draft, key: {readonly text: strin
 	return before === type;
 };
 
-/** Takes over the keys of a merged mapping. They beat the keys before them and lose to those behind, unlike in YAML itself, where explicit keys always win. Returns false as `setKey` does. */
+/**
+ * As in Helm, merged keys override earlier keys, although the YAML spec lets explicit keys always win. Returns false if
+ * a key is ambiguous.
+ */
 export const merge = (types: KeyTypes, draft: Draft, source: Readonly<Record<string, JsonValue>>): boolean => {
 	const known = types.get(source);
 	return Object.entries(source).map(([text, value]) => setKey(types, draft, {text, type: known?.get(text) ?? 'string'}, value)).every(Boolean);

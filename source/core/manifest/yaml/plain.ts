@@ -3,12 +3,12 @@ import {at, column, fail, push, readBreak, skipBreak, type Scan} from './scan.ts
 
 const endsInFlow: ReadonlySet<number> = new Set([code.comma, code.question, code.openBracket, code.closeBracket, code.openBrace, code.closeBrace]);
 
-/** Whether `---` or `...` stands alone at the start of a line, where it ends every document. */
+/** Whether the scanner is at a `---` or `...` marker at the start of a line. */
 export const isDocumentMark = (scan: Scan): boolean => column(scan) === 0
 	&& (scan.text.startsWith('---', scan.position) || scan.text.startsWith('...', scan.position))
 	&& isGap(at(scan, 3));
 
-/** Where a run of characters without blanks ends: at a blank or break, or at what ends a plain scalar. */
+/** Returns the offset of the next whitespace or plain scalar terminator. */
 const endOfRun = ({text, position, flow}: Scan): number => {
 	let end = position;
 	for (;;) {
@@ -21,10 +21,10 @@ const endOfRun = ({text, position, flow}: Scan): number => {
 	}
 };
 
-/** What the breaks between two lines of a flow scalar mean: one line feed is a space, more are one fewer, LS and PS stay. */
+/** YAML line folding: a single line feed becomes a space, several lose the first one, and LS and PS are preserved. */
 export const fold = (first: string, rest: string): string => first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
 
-/** Blanks and breaks behind a run. `folded` is null where the line went on; `isTabbed` says that a tab stood where indentation was due. */
+/** `folded` is null if no line break was skipped. `isTabbed` means that a tab was used as indentation. */
 export const skipGap = (scan: Scan, indent: number): {readonly folded: string | null; readonly isTabbed: boolean} => {
 	let first = '';
 	let rest = '';
@@ -52,7 +52,7 @@ export const skipGap = (scan: Scan, indent: number): {readonly folded: string | 
 	}
 };
 
-/** Scans a scalar without quotes, over several lines where they are indented. */
+/** Scans an unquoted scalar, including indented continuation lines. */
 export const scanPlain = (scan: Scan): void => {
 	const start = scan.position;
 	const indent = scan.indent + 1;
@@ -81,7 +81,7 @@ export const scanPlain = (scan: Scan): void => {
 
 		const gap = skipGap(scan, indent);
 		if (gap.isTabbed) {
-			fail(scan, 'a tab stands where spaces must indent');
+			fail(scan, 'a line is indented with a tab instead of spaces');
 			return;
 		}
 

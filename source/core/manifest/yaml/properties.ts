@@ -18,7 +18,7 @@ export const scanAnchor = (scan: Scan, kind: 'alias' | 'anchor'): void => {
 	scan.position++;
 	const text = readWord(scan);
 	if (text === '' || !(isGap(at(scan)) || behindAnchor.has(at(scan)))) {
-		fail(scan, kind === 'anchor' ? 'an anchor has no name of letters and digits' : 'an alias has no name of letters and digits', start);
+		fail(scan, kind === 'anchor' ? 'an anchor name must be alphanumeric' : 'an alias name must be alphanumeric', start);
 		return;
 	}
 
@@ -27,7 +27,7 @@ export const scanAnchor = (scan: Scan, kind: 'alias' | 'anchor'): void => {
 
 const uriText = /[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]*/vy;
 
-/** Reads the rest of a tag; null where its escapes make no text. */
+/** Reads a tag suffix. Returns null if its percent-encoding is invalid. */
 const readUri = (scan: Scan): string | null => {
 	uriText.lastIndex = scan.position;
 	const text = uriText.exec(scan.text)?.[0] ?? '';
@@ -51,7 +51,7 @@ const readHandle = (scan: Scan): string => {
 	return `!${name}`;
 };
 
-/** Reads a tag as handle and suffix; a tag in angle brackets has an empty handle, and so has a lone `!`. */
+/** Splits a tag into handle and suffix. The handle is empty for a verbatim `!<tag>` and for a lone `!`. */
 const readTag = (scan: Scan): {readonly handle: string; readonly suffix: string} | null => {
 	if (at(scan, 1) === code.less) {
 		scan.position += 2;
@@ -82,7 +82,7 @@ export const scanTag = (scan: Scan): void => {
 	const start = scan.position;
 	const tag = readTag(scan);
 	if (tag === null || !isGap(at(scan))) {
-		fail(scan, 'a tag is not written as YAML 1.1 wants it', start);
+		fail(scan, 'invalid YAML 1.1 tag syntax', start);
 		return;
 	}
 
@@ -109,7 +109,7 @@ export const scanDirective = (scan: Scan): void => {
 	}
 
 	if (match === null || !isBreakOrEnd(at(scan))) {
-		fail(scan, 'a line that starts with % is no directive of YAML', start);
+		fail(scan, 'a line starts with % but is not a valid YAML directive', start);
 		return;
 	}
 

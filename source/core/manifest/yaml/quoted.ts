@@ -25,7 +25,10 @@ const escapes: Readonly<Record<string, string>> = {
 
 const lengths: Readonly<Record<string, number>> = {x: 2, u: 4, U: 8};
 
-/** Reads an escape at the position and moves past it; null where there is no such escape. Unlike JSON, YAML 1.1 has no slash among them and no halves of surrogate pairs. */
+/**
+ * Consumes an escape sequence, or returns null if it is invalid. Unlike JSON, YAML 1.1 allows neither an escaped slash
+ * nor surrogate code points.
+ */
 const readEscape = (scan: Scan): string | null => {
 	const name = scan.text.charAt(scan.position + 1);
 	const simple = Object.hasOwn(escapes, name) ? escapes[name]! : null;
@@ -45,7 +48,7 @@ const readEscape = (scan: Scan): string | null => {
 	return String.fromCodePoint(value);
 };
 
-/** Blanks and breaks between words. `wasBroken` says that an escaped break stood before them, which swallows indentation and means nothing itself. */
+/** Reads and folds whitespace. A preceding escaped line break adds nothing and discards the indentation after it. */
 const readGap = (scan: Scan, wasBroken: boolean): string => {
 	const from = scan.position;
 	let first = wasBroken ? '' : null;
@@ -67,10 +70,10 @@ const readGap = (scan: Scan, wasBroken: boolean): string => {
 	}
 };
 
-/** What a run of characters without blanks means, and whether a break behind it was escaped; null where it holds a bad escape. */
+/** Decoded non-whitespace text, and whether an escaped line break follows it. Null if it contains an invalid escape. */
 type Run = {readonly content: string; readonly wasBroken: boolean} | null;
 
-/** Reads up to a blank, a break, the closing quote or the end. */
+/** Reads up to whitespace, the closing quote or the end of the input. */
 const readRun = (scan: Scan, quote: number): Run => {
 	let content = '';
 	let from = scan.position;
@@ -85,7 +88,7 @@ const readRun = (scan: Scan, quote: number): Run => {
 				return {content, wasBroken: false};
 			}
 
-			flush(scan.position + 1); // A quote written twice
+			flush(scan.position + 1); // A doubled single quote is an escaped quote.
 			scan.position += 2;
 			from = scan.position;
 		} else if (char === code.backslash && quote === code.quote) {
@@ -112,13 +115,16 @@ const readRun = (scan: Scan, quote: number): Run => {
 	return {content, wasBroken: false};
 };
 
-/** What stands for itself in a text in double quotes, or in single ones, up to the end of its line. */
+/** For each quote style, matches text on one line that needs no decoding. */
 const plainParts: ReadonlyMap<number, RegExp> = new Map([
 	[code.apostrophe, /[^\n\r'\u{85}\u{2028}\u{2029}]*/vy],
 	[code.quote, /[^\n\r"\\\u{85}\u{2028}\u{2029}]*/vy],
 ]);
 
-/** Reads all that stands for itself at once, but for the blanks that it ends with: word by word, a line of 1 MB leaves as much behind for the collector of garbage. */
+/**
+ * Fast path: reads text that needs no decoding in one step, excluding trailing blanks. Reading a 1 MB line word by word
+ * would create as much garbage.
+ */
 const readPlainPart = (scan: Scan, quote: number): string => {
 	const pattern = plainParts.get(quote)!;
 	pattern.lastIndex = scan.position;
@@ -132,7 +138,6 @@ const readPlainPart = (scan: Scan, quote: number): string => {
 	return part.slice(0, length);
 };
 
-/** Scans a scalar in single or double quotes. */
 export const scanQuoted = (scan: Scan, quote: number): void => {
 	const start = scan.position;
 	let content = '';
@@ -141,7 +146,7 @@ export const scanQuoted = (scan: Scan, quote: number): void => {
 		content += readPlainPart(scan, quote);
 		const run = readRun(scan, quote);
 		if (run === null) {
-			fail(scan, 'a text in double quotes holds an escape that YAML 1.1 does not know');
+			fail(scan, 'a double-quoted string contains an escape that is invalid in YAML 1.1');
 			return;
 		}
 
@@ -154,12 +159,12 @@ export const scanQuoted = (scan: Scan, quote: number): void => {
 		}
 
 		if (Number.isNaN(char)) {
-			fail(scan, 'a quoted text has no end', start);
+			fail(scan, 'unterminated quoted string', start);
 			return;
 		}
 
 		content += readGap(scan, run.wasBroken);
 	}
 
-	fail(scan, 'a quoted text is cut by a document mark', start);
+	fail(scan, 'unexpected document marker inside a quoted string', start);
 };

@@ -1,11 +1,11 @@
-/** The types of scalars, as goyaml.v2 gives them to sigs.k8s.io/yaml and so to Helm. */
+/** Resolves scalar types like goyaml.v2, which Helm uses through sigs.k8s.io/yaml. */
 import {readBinary} from './binary.ts';
 import {readInteger} from './integer.ts';
 
-/** `big` is an integer over int64, which no mapping may have for a key. */
+/** `big` is an integer above int64, which is not allowed as a mapping key. */
 export type ScalarType = 'string' | 'integer' | 'big' | 'float' | 'boolean' | 'null';
 
-/** `digits` is the exact text of an integer whose size a number of JavaScript may round; else null. */
+/** `digits` is set only for an integer that a JavaScript number may round, and holds its exact value. */
 export type Scalar = {readonly type: ScalarType; readonly value: string | number | boolean | null; readonly digits: string | null};
 
 const scalar = (type: ScalarType, value: Scalar['value'], digits: string | null = null): Scalar => ({type, value, digits});
@@ -21,7 +21,7 @@ const words: ReadonlyMap<string, Scalar> = new Map([
 
 const float = /^[+\-]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[+\-]?\d+)?$/iv;
 
-/** Null for what overflows too: Go's parser refuses it, and it stays text. */
+/** Also returns null on overflow: Go's parser rejects the number, so it stays a string. */
 const readFloat = (text: string): Scalar | null => {
 	const value = float.test(text) ? Number(text) : NaN;
 	return Number.isFinite(value) ? scalar('float', value) : null;
@@ -41,11 +41,11 @@ const readNumber = (text: string): Scalar | null => {
 	}
 
 	const value = Number(integer);
-	// Kubernetes holds a big one as a float, with the same loss.
+	// Kubernetes stores integers above int64 as floats, with the same loss of precision.
 	return integer > mostSigned ? scalar('big', value) : scalar('integer', value, integer > mostSafe || integer < -mostSafe ? String(integer) : null);
 };
 
-/** Types a scalar without quotes and without a tag. */
+/** Resolves the type of an unquoted, untagged scalar. */
 export const resolvePlain = (text: string): Scalar => {
 	const word = words.get(text);
 	if (word !== undefined) {
@@ -69,10 +69,10 @@ const fitting: Readonly<Record<string, readonly ScalarType[]>> = {
 };
 
 /**
-Types a scalar with a tag, quoted or not: it is typed like a plain one, and must then be what the tag says. A tag that Helm's reader does not know leaves text.
-
-Null where the text is not of its tag, which Helm refuses.
-*/
+ * A tagged scalar is resolved like a plain one, even if quoted, and must then match its tag. Unknown tags produce a
+ * string.
+ * Returns null on a mismatch, which Helm rejects.
+ */
 export const resolveTagged = (tag: string, text: string): Scalar | null => {
 	const name = tag.startsWith(core) ? tag.slice(core.length) : '';
 	if (name === 'binary') {

@@ -1,8 +1,11 @@
-/** The state of a scan over one YAML text, and what all its parts share: tokens, indentation, and keys that are known for keys only when their colon comes. */
+/**
+ * YAML scanner state: the token queue, indentation, and possible keys, which are confirmed only when their colon is
+ * reached.
+ */
 import {code, isBreak} from './characters.ts';
 
 export type TokenKind =
-	| 'stop' // The end of the text, or a fault
+	| 'stop' // End of input, or a syntax error
 	| 'version'
 	| 'tag-handle'
 	| 'document-start'
@@ -23,17 +26,20 @@ export type TokenKind =
 	| 'tag'
 	| 'scalar';
 
-/** A place where a key may have begun. */
+/** A position that starts a mapping key if a colon follows. */
 export type MaybeKey = {
 	open: boolean;
-	/** Nothing but a key can stand here: it is at the indentation of its mapping. */
+	/** The token is at the indentation of its mapping, so it must be a key. */
 	readonly required: boolean;
 	readonly offset: number;
 	readonly lineStart: number;
 	token: Token | null;
 };
 
-/** `text` is a scalar's content, an anchor's name or a tag's handle; `suffix` the rest of a tag; `plain` says that a scalar was written without quotes and not as a block. */
+/**
+ * `text` is the scalar content, anchor name or tag handle, and `suffix` is the rest of a tag. `plain` marks a scalar
+ * that is neither quoted nor a block.
+ */
 export type Token = {
 	readonly kind: TokenKind;
 	readonly start: number;
@@ -49,20 +55,20 @@ export type YamlFault = {readonly message: string; readonly offset: number};
 export type Scan = {
 	readonly text: string;
 	position: number;
-	/** Where the current line starts: a column is the distance from it. */
+	/** The offset of the current line, used to compute columns. */
 	lineStart: number;
-	/** Column of the innermost block; -1 outside of all. */
+	/** The column of the innermost block, or -1 at the top level. */
 	indent: number;
 	readonly indents: number[];
 	/** How many flow brackets are open. */
 	flow: number;
 	isKeyAllowed: boolean;
-	/** One for each open flow bracket, and one for the block around them. */
+	/** One possible key per open flow collection, plus one for the enclosing block. */
 	readonly keys: Array<MaybeKey | null>;
-	/** The key that the next token begins. */
+	/** The possible key that starts at the next token. */
 	pending: MaybeKey | null;
 	readonly tokens: Token[];
-	/** Index of the first token that was not taken. */
+	/** The index of the first unconsumed token. */
 	head: number;
 	fault: YamlFault | null;
 };
@@ -82,14 +88,17 @@ export const createScan = (text: string): Scan => ({
 	fault: null,
 });
 
-/** The code of a character ahead; NaN behind the end. */
+/** Returns NaN past the end of the input. */
 export const at = (scan: Scan, ahead = 0): number => scan.text.codePointAt(scan.position + ahead) ?? NaN;
 
 export const column = (scan: Scan): number => scan.position - scan.lineStart;
 
 const token = (kind: TokenKind, start: number, end: number): Token => ({kind, start, end, text: '', suffix: '', plain: false, key: null});
 
-/** Ends the scan with a fault. The first one stays; every token after it is a `stop`. Returns false, so that a scanner can return it. */
+/**
+ * Records the first error and makes every later token a `stop`. Always returns false, so that callers can return its
+ * result.
+ */
 export const fail = (scan: Scan, message: string, offset = scan.position): false => {
 	scan.fault ??= {message, offset};
 	scan.tokens.length = 0;
@@ -98,7 +107,7 @@ export const fail = (scan: Scan, message: string, offset = scan.position): false
 	return false;
 };
 
-/** Appends a token that ends at the position. */
+/** Appends a token that ends at the current position by default. */
 export const push = (scan: Scan, kind: TokenKind, start: number, rest: {readonly text?: string; readonly suffix?: string; readonly plain?: boolean; readonly end?: number} = {}): void => {
 	const key = scan.pending;
 	const made: Token = {kind, start, end: rest.end ?? scan.position, text: rest.text ?? '', suffix: rest.suffix ?? '', plain: rest.plain ?? false, key};
@@ -117,14 +126,14 @@ export const pushIndicator = (scan: Scan, kind: TokenKind, length = 1): void => 
 	push(scan, kind, start);
 };
 
-/** Moves past one line break, CRLF being one. */
+/** CRLF counts as one line break. */
 export const skipBreak = (scan: Scan): void => {
 	const isPair = at(scan) === code.carriageReturn && at(scan, 1) === code.lineFeed;
 	scan.position += isPair ? 2 : 1;
 	scan.lineStart = scan.position;
 };
 
-/** Moves past one line break and returns what it means in a scalar: LS and PS stay, everything else is a line feed. */
+/** Consumes a line break and normalizes it to a line feed. LS and PS are preserved. */
 export const readBreak = (scan: Scan): string => {
 	const char = at(scan);
 	skipBreak(scan);
@@ -141,7 +150,7 @@ export const skipToBreak = (scan: Scan): void => {
 	scan.position = position;
 };
 
-/** A key must have its colon within 1024 characters. */
+/** YAML requires the colon of an implicit key within 1024 characters. */
 const longestKey = 1024;
 
 const isFar = (scan: Scan, {offset}: MaybeKey): boolean => {
@@ -151,7 +160,7 @@ const isFar = (scan: Scan, {offset}: MaybeKey): boolean => {
 
 const noColon = (scan: Scan, {offset}: MaybeKey): false => fail(scan, 'a key is not followed by a colon', offset);
 
-/** Whether a key that began earlier may still become one here. Where it cannot and must, the scan has failed. */
+/** Whether a colon could still confirm the key. Fails the scan if a required key is no longer possible. */
 export const isKeyAlive = (scan: Scan, key: MaybeKey): boolean => {
 	if (!key.open) {
 		return false;
@@ -169,7 +178,7 @@ export const isKeyAlive = (scan: Scan, key: MaybeKey): boolean => {
 	return false;
 };
 
-/** Gives up the key that may have begun at this bracket; false where it had to be one. */
+/** Discards the possible key at the current flow level. Fails the scan and returns false if it was required. */
 export const dropKey = (scan: Scan): boolean => {
 	const key = scan.keys[scan.flow]!;
 	if (key?.open) {
@@ -183,7 +192,7 @@ export const dropKey = (scan: Scan): boolean => {
 	return true;
 };
 
-/** Notes that the next token may begin a key. */
+/** Records that the next token may start a key. */
 export const saveKey = (scan: Scan): boolean => {
 	if (!scan.isKeyAllowed) {
 		return true;
@@ -205,7 +214,7 @@ export const saveKey = (scan: Scan): boolean => {
 	return true;
 };
 
-/** Opens a block at a deeper column, with its token at an index of the queue. */
+/** Opens a block if the column exceeds the current indentation, and inserts its start token into the queue. */
 export const indentTo = (scan: Scan, to: number, kind: 'sequence' | 'mapping', place: {readonly index: number; readonly offset: number}): void => {
 	if (!(scan.flow === 0 && scan.indent < to)) {
 		return;
@@ -216,7 +225,7 @@ export const indentTo = (scan: Scan, to: number, kind: 'sequence' | 'mapping', p
 	scan.tokens.splice(place.index, 0, token(kind, place.offset, place.offset));
 };
 
-/** Closes the blocks that are deeper than a column. */
+/** Closes all blocks indented beyond the column. */
 export const outdentTo = (scan: Scan, to: number): void => {
 	if (scan.flow > 0) {
 		return;
@@ -228,7 +237,7 @@ export const outdentTo = (scan: Scan, to: number): void => {
 	}
 };
 
-/** Puts the token that says "a key begins" before a token that is there already, and opens its mapping. */
+/** Inserts a `key` token before the already queued first token of the key, and opens its mapping. */
 export const insertKey = (scan: Scan, key: MaybeKey): void => {
 	const index = key.token === null ? scan.tokens.length : scan.tokens.indexOf(key.token, scan.head);
 	scan.tokens.splice(index, 0, token('key', key.offset, key.offset));

@@ -5,7 +5,7 @@ import {scanAnchor, scanDirective, scanTag} from './properties.ts';
 import {scanQuoted} from './quoted.ts';
 import {at, column, dropKey, fail, indentTo, insertKey, isKeyAlive, outdentTo, push, pushIndicator, saveKey, skipBreak, skipToBreak, type Scan, type Token} from './scan.ts';
 
-/** Moves past blanks, breaks and comments. Tabs count as blanks but where a key may begin. */
+/** Skips whitespace and comments. Tabs are not skipped where a block key may start. */
 const skipToToken = (scan: Scan): void => {
 	for (;;) {
 		let char = at(scan);
@@ -36,7 +36,7 @@ const end = (scan: Scan): void => {
 	}
 };
 
-/** Before a directive or a document mark nothing stays open. */
+/** A directive or document marker closes all open blocks. */
 const closeAll = (scan: Scan): boolean => {
 	outdentTo(scan, -1);
 	if (!dropKey(scan)) {
@@ -68,7 +68,7 @@ const closeFlow = (scan: Scan, kind: 'flow-sequence-end' | 'flow-mapping-end'): 
 	pushIndicator(scan, kind);
 };
 
-/** Opens a block of the given kind here if one may begin here. */
+/** Opens a block collection, or fails the scan if none is allowed here. */
 const openBlock = (scan: Scan, kind: 'sequence' | 'mapping', complaint: string): boolean => {
 	if (scan.flow > 0) {
 		return true;
@@ -83,7 +83,7 @@ const openBlock = (scan: Scan, kind: 'sequence' | 'mapping', complaint: string):
 };
 
 const entry = (scan: Scan): void => {
-	if (!(openBlock(scan, 'sequence', 'an item of a list stands where none may begin') && dropKey(scan))) {
+	if (!(openBlock(scan, 'sequence', 'a list item is not allowed here') && dropKey(scan))) {
 		return;
 	}
 
@@ -101,7 +101,7 @@ const flowEntry = (scan: Scan): void => {
 };
 
 const explicitKey = (scan: Scan): void => {
-	if (!(openBlock(scan, 'mapping', 'a key stands where none may begin') && dropKey(scan))) {
+	if (!(openBlock(scan, 'mapping', 'a mapping key is not allowed here') && dropKey(scan))) {
 		return;
 	}
 
@@ -114,7 +114,7 @@ const value = (scan: Scan): void => {
 	if (key !== null && isKeyAlive(scan, key)) {
 		insertKey(scan, key);
 		scan.isKeyAllowed = false;
-	} else if (scan.fault !== null || !openBlock(scan, 'mapping', 'a second colon stands in a line, or a value where none may begin')) {
+	} else if (scan.fault !== null || !openBlock(scan, 'mapping', 'a mapping value is not allowed here; check for an extra colon')) {
 		return;
 	} else {
 		scan.isKeyAllowed = scan.flow === 0;
@@ -123,7 +123,6 @@ const value = (scan: Scan): void => {
 	pushIndicator(scan, 'value');
 };
 
-/** Runs a scanner whose token may begin a key. */
 const asKey = (scan: Scan, run: () => void): void => {
 	if (!saveKey(scan)) {
 		return;
@@ -142,7 +141,7 @@ const blockScalar = (scan: Scan, isFolded: boolean): void => {
 	scanBlockScalar(scan, isFolded);
 };
 
-/** Characters that begin no plain scalar. */
+/** Characters that normally cannot start a plain scalar. */
 const indicators: ReadonlySet<number> = new Set([...'-?:,[]{}#&*!|>\'"%@`'].map(char => char.codePointAt(0)!));
 
 const startsPlain = (scan: Scan, char: number): boolean => {
@@ -160,7 +159,7 @@ const plain = (scan: Scan, char: number): void => {
 			scanPlain(scan);
 		});
 	} else {
-		fail(scan, char === code.tab ? 'a tab stands where spaces must indent' : 'a character stands here that begins nothing in YAML');
+		fail(scan, char === code.tab ? 'a line is indented with a tab instead of spaces' : 'found a character that cannot start any YAML token');
 	}
 };
 
@@ -177,7 +176,7 @@ const fetchMark = (scan: Scan): void => {
 	}
 };
 
-/** `-`, `?` and `:` are indicators before a gap; the latter two always are inside of brackets. */
+/** `-`, `?` and `:` are indicators when followed by whitespace. In flow context, `?` and `:` always are. */
 const ifIndicator = (run: (scan: Scan) => void) => (scan: Scan, char: number): void => {
 	if (isGap(at(scan, 1)) || (char !== code.minus && scan.flow > 0)) {
 		run(scan);
@@ -206,7 +205,6 @@ const quoted = (scan: Scan, char: number): void => {
 	});
 };
 
-/** What begins with a character that begins no plain scalar. */
 const starts: ReadonlyMap<number, (scan: Scan, char: number) => void> = new Map([
 	[code.openBracket, scan => {
 		openFlow(scan, 'flow-sequence');
@@ -253,7 +251,7 @@ const fetchNext = (scan: Scan): void => {
 	}
 };
 
-/** The next token, which stays. It is known only when it is clear whether a key begins with it, so this may look a line ahead. */
+/** Returns the next token without consuming it. May scan a line ahead to determine whether the token starts a key. */
 export const peek = (scan: Scan): Token => {
 	for (;;) {
 		const token = scan.tokens[scan.head];
@@ -265,7 +263,7 @@ export const peek = (scan: Scan): Token => {
 	}
 };
 
-/** Takes the next token. A `stop` stays. */
+/** Consumes the next token. A `stop` token is never consumed. */
 export const take = (scan: Scan): Token => {
 	const token = peek(scan);
 	if (token.kind !== 'stop') {
