@@ -3,10 +3,11 @@ import {groupOf, type ObjectName} from '../manifest/address.ts';
 type Kind = {readonly apiVersion: string; readonly kind: string; readonly namespaced?: boolean};
 
 /**
-The object that a text names as `Deployment.apps/NAMESPACE/NAME`, in a version in which its kind is served; null for a kind that is not among these.
-
-Texts of Helm leave the group out (`Deployment/NAMESPACE/NAME`), so the first kind of that name is taken then. What a text names without a namespace is looked for in the release's.
-*/
+ * Resolves an address such as `Deployment.apps/NAMESPACE/NAME` to a served API version. Returns null for an unknown
+ * kind.
+ * Helm messages omit the group, in which case the first kind with that name is used. A missing namespace defaults to
+ * the release namespace.
+ */
 export const namedObject = (address: string, kinds: readonly Kind[], namespace: string): ObjectName | null => {
 	const [type = '', ...rest] = address.split('/');
 	const [kind = '', ...group] = type.split('.');

@@ -9,7 +9,7 @@ import {toolMarks} from './tool-marks.ts';
 
 const metadataOf = (value: JsonValue): ApiObject => isApiObject(value) ? objectAt(value, 'metadata') : {};
 
-/** The object that made this one and takes it along when it goes: the one with `controller`, else the first; null where none is named. */
+/** Returns the controlling owner reference, or else the first one, as `KIND/NAME`. */
 const referenceOf = (metadata: ApiObject): string | null => {
 	const references = objectsAt(metadata, 'ownerReferences');
 	const reference = references.find(({controller}) => controller === true) ?? references[0];
@@ -17,10 +17,11 @@ const referenceOf = (metadata: ApiObject): string | null => {
 };
 
 /**
-Whose a live object is, by Helm's marks first: the label and the two annotations are what Helm itself goes by (`checkOwnership`, both majors).
-
-Without the name of a release an owner reference counts, then the marks and managers of tools that apply charts themselves. The label alone is in many charts, and proves nothing. Whether another release still lists the object is not known here.
-*/
+ * Determines the owner of a live resource. Helm's ownership metadata takes precedence (`checkOwnership` in Helm 3 and
+ * 4), followed by owner references, then the metadata and field managers of deployment tools.
+ * The managed-by label alone proves nothing, because many charts set it. Does not check whether another release's
+ * manifest still contains the resource.
+ */
 export const ownerOf = (live: JsonValue, mine: ReleaseName): ObjectOwner => {
 	const {release, namespace} = marksOf(live);
 	if (release !== null) {
@@ -40,7 +41,7 @@ export const ownerOf = (live: JsonValue, mine: ReleaseName): ObjectOwner => {
 	return mark === undefined ? {kind: 'nobody'} : {kind: 'controller', by: ownerNames[mark.tool], reference: false};
 };
 
-/** That an object is being deleted, and what holds it; null where it is not. */
+/** Returns null unless the resource is being deleted. */
 export const leavingOf = (live: JsonValue): Leaving | null => {
 	const metadata = metadataOf(live);
 	const since = filledTextAt(metadata, 'deletionTimestamp');

@@ -1,6 +1,5 @@
 import type {Owner} from './types.ts';
 
-/** What people call who manages releases. */
 export const ownerNames: Readonly<Record<Owner['tool'], string>> = {
 	flux: 'Flux',
 	argocd: 'Argo CD',
@@ -12,26 +11,26 @@ export const ownerNames: Readonly<Record<Owner['tool'], string>> = {
 	k3s: 'the k3s Helm controller',
 };
 
-/** How each is kept from undoing what a person does. */
+/** How to stop each tool from reverting a manual change. */
 export const pauses: Readonly<Record<Owner['tool'], string>> = {
 	flux: 'suspend its HelmRelease (flux suspend helmrelease)',
-	argocd: 'switch off automatic sync of its Application',
-	terraform: 'make sure that no apply runs or is due',
-	rancher: 'make sure that no operation of Rancher runs',
+	argocd: 'disable automated sync on its Application',
+	terraform: 'make sure that no terraform apply is running or scheduled',
+	rancher: 'make sure that no Rancher operation is running',
 	fleet: 'pause its GitRepo or Bundle',
-	pulumi: 'make sure that no update runs or is due',
+	pulumi: 'make sure that no Pulumi update is running or scheduled',
 	crossplane: 'pause its Release (annotation crossplane.io/paused)',
 	k3s: 'mark its HelmChart unmanaged (annotation helmcharts.helm.cattle.io/unmanaged)',
 };
 
-/** How each is let go again, when what a person did stands: the last step of whatever is done behind its back. */
+/** How to hand the release back to each tool without losing the manual change. */
 export const resumes: Readonly<Record<Owner['tool'], string>> = {
-	flux: 'resume its HelmRelease (flux resume helmrelease), with the change made at its source, else Flux puts its own state back',
-	argocd: 'switch automatic sync on again, with the change made at its source, else Argo CD puts its own state back',
-	terraform: 'bring the change into the configuration before the next apply',
-	rancher: 'bring the change into the app in Rancher before its next upgrade',
-	fleet: 'let its GitRepo or Bundle go on, with the change made at its source',
-	pulumi: 'bring the change into the program before the next update',
-	crossplane: 'take the annotation crossplane.io/paused away, with the change made in its Release',
-	k3s: 'take the annotation helmcharts.helm.cattle.io/unmanaged away, with the change made in its HelmChart',
+	flux: 'make the same change in the source so that Flux does not revert it, then resume the HelmRelease (flux resume helmrelease)',
+	argocd: 'make the same change in the source so that Argo CD does not revert it, then re-enable automated sync',
+	terraform: 'make the same change in the Terraform configuration before the next apply',
+	rancher: 'make the same change in the Rancher app before its next upgrade',
+	fleet: 'make the same change in the source, then unpause the GitRepo or Bundle',
+	pulumi: 'make the same change in the Pulumi program before the next update',
+	crossplane: 'make the same change in the Release, then remove the crossplane.io/paused annotation',
+	k3s: 'make the same change in the HelmChart, then remove the helmcharts.helm.cattle.io/unmanaged annotation',
 };

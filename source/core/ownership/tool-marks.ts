@@ -1,17 +1,17 @@
 import {objectAt, textsAt, type ApiObject} from '../object/api-value.ts';
 import {writersOf} from '../object/writers.ts';
 
-/** A tool that manages objects from outside of Helm's command line. */
+/** A tool other than the Helm CLI that manages releases or their resources. */
 export type Tool = 'flux' | 'argocd' | 'terraform' | 'rancher' | 'fleet' | 'pulumi' | 'crossplane' | 'k3s';
 
-/** A tool, and by what of an object it was recognised. */
+/** A tool and the label, annotation or field manager that identified it. */
 export type ToolMark = {readonly tool: Tool; readonly mark: string};
 
 /**
-Keys that a tool writes into the objects of a release.
-
-Flux's controllers label everything that they make; Argo CD tracks by one of the two. Other keys of theirs (`sync-wave`, `driftDetection`, `hook`) stand in many charts, whoever installs them, and prove nothing.
-*/
+ * Labels and annotations that tools add to the resources they manage.
+ * Flux labels everything it creates, and Argo CD tracks resources by one of two keys. Other keys (`sync-wave`,
+ * `driftDetection`, `hook`) prove nothing, because many charts set them.
+ */
 export const objectKeys: ReadonlyArray<readonly [string, Tool]> = [
 	['helm.toolkit.fluxcd.io/name', 'flux'],
 	['kustomize.toolkit.fluxcd.io/name', 'flux'],
@@ -19,7 +19,7 @@ export const objectKeys: ReadonlyArray<readonly [string, Tool]> = [
 	['argocd.argoproj.io/instance', 'argocd'],
 ];
 
-/** Field managers of programs that apply a release's objects, by their beginning. Helm itself and people's tools are none. */
+/** Field manager name prefixes of deployment tools. Helm and interactive clients are not included. */
 const objectManagers: ReadonlyArray<readonly [string, Tool]> = [
 	['helm-controller', 'flux'],
 	['kustomize-controller', 'flux'],
@@ -32,15 +32,20 @@ const objectManagers: ReadonlyArray<readonly [string, Tool]> = [
 	['crossplane-helm-provider', 'crossplane'],
 ];
 
-/** The tool of a field manager; null for Helm, people and everybody else. */
 export const toolOfManager = (manager: string): Tool | null => objectManagers.find(([name]) => manager.startsWith(name))?.[1] ?? null;
 
-/** Rancher's libraries write the id of a set on whatever they apply, and with it who owns the set; Fleet's agent, which renders charts, writes the id of its deployment alone. */
+/**
+ * Rancher libraries set this annotation together with `owner-gvk` on everything they apply. The Fleet agent sets only
+ * the ID.
+ */
 const objectSet = 'objectset.rio.cattle.io/id';
 
 const isOfFleet = (annotations: Readonly<Record<string, string>>): boolean => (annotations[objectSet] ?? '') !== '' && annotations['objectset.rio.cattle.io/owner-gvk'] === undefined;
 
-/** The tools that a live object shows, by its labels, its annotations and who writes it; what a controller writes into the status says nothing. */
+/**
+ * Detects tools from the labels, annotations and field managers of a live resource. Writes to subresources such as
+ * status are ignored.
+ */
 export const toolMarks = (object: ApiObject): readonly ToolMark[] => {
 	const metadata = objectAt(object, 'metadata');
 	const annotations = textsAt(metadata, 'annotations');

@@ -1,17 +1,21 @@
 import type {ObjectName} from '../manifest/address.ts';
 import type {Tool} from './tool-marks.ts';
 
-/** Who manages the release from outside of Helm's command line. */
+/** An external tool that manages the release. `mark` is the evidence for it, and `where` is where that was found. */
 export type Owner = {readonly tool: Tool; readonly mark: string; readonly where: string};
 
-/** Whether another release, whose marks an object carries, still has it in its newest manifest. `no-release`: there is no record of that release. */
+/**
+ * Whether the release named in a resource's annotations still has it in its latest manifest. `no-release` means that
+ * the release has no records.
+ */
 export type ListedElsewhere = 'yes' | 'no' | 'no-release' | 'unknown';
 
 /**
-Whose a live object is.
-
-`other-release` by Helm's marks; `controller` by an owner reference (`reference` true, `by` is `Deployment/web`) or by the marks of a tool (`by` is its name); `nobody` carries no marks at all. `unknown` names the right that was missing; null where it was something else.
-*/
+ * The owner of a live resource.
+ * `other-release` comes from Helm's annotations. `controller` comes from an owner reference (`reference` is true and
+ * `by` is like `Deployment/web`) or from a tool's metadata (`by` is the tool name). `nobody` means no ownership
+ * metadata. For `unknown`, `verb` is the missing permission, or null if the read failed for another reason.
+ */
 export type ObjectOwner =
 	| {readonly kind: 'this-release'}
 	| {readonly kind: 'other-release'; readonly namespace: string; readonly name: string; readonly lists: ListedElsewhere}
@@ -20,21 +24,26 @@ export type ObjectOwner =
 	| {readonly kind: 'absent'}
 	| {readonly kind: 'unknown'; readonly verb: string | null};
 
-/** That an object is being deleted, since when (RFC 3339), and what holds it. */
+/** The `deletionTimestamp` (RFC 3339) and remaining finalizers of a terminating resource. */
 export type Leaving = {readonly since: string; readonly finalizers: readonly string[]};
 
-/** A stored object, or one that a log names, and whose its live one is. */
+/** A resource from a stored manifest or a log, with the owner of its live counterpart. */
 export type OwnedObject = ObjectName & {
 	readonly address: string;
-	/** Those of the newest revision, the deployed one and the target of a rollback that list it; none for an object that only a log names, which has the address as it stands there. */
+	/**
+	 * Which of the latest, deployed and rollback target revisions contain the resource. Empty if only a log names it,
+	 * in which case `address` is as logged.
+	 */
 	readonly revisions: readonly number[];
 	readonly owner: ObjectOwner;
 	/**
-	Whether the policy to keep it stands in the newest stored manifest, as an uninstall reads it (trimmed, any case), and on the live object, as upgrades and rollbacks read it (exactly `keep`); null where live was not read. Both seen on 3.22.0 and 4.3.1.
-	*/
+	 * Whether `helm.sh/resource-policy: keep` is set. Uninstall reads it from the latest stored manifest (trimmed,
+	 * case-insensitive). Upgrade and rollback read it from the live resource (exact match); `live` is null if that was
+	 * not read. Verified on Helm 3.22.0 and 4.3.1.
+	 */
 	readonly keep: {readonly stored: boolean; readonly live: boolean | null};
 	readonly leaving: Leaving | null;
 };
 
-/** A live object that carries the marks of a release. */
+/** A live resource that has the ownership metadata of a release. */
 export type MarkedObject = ObjectName & {readonly address: string; readonly keep: boolean; readonly leaving: Leaving | null};

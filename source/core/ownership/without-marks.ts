@@ -2,7 +2,9 @@ import {releaseNameAnnotation, releaseNamespaceAnnotation} from '../drift/desire
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 
-/** A live object as it would be without the annotations that name its release: whose it is then. */
+/**
+ * Returns a copy without Helm's release annotations, to determine who would own the resource after they are removed.
+ */
 export const withoutMarks = (live: JsonValue): JsonValue => {
 	const metadata = isMapping(live) ? live['metadata'] : undefined;
 	const annotations = isMapping(metadata) ? metadata['annotations'] : undefined;

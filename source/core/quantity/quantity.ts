@@ -24,11 +24,11 @@ const binary: Readonly<Record<string, bigint>> = {
 
 const pattern = /^([+\-]?)(\d*)(?:\.(\d*))?(?:([EGKMPT]i)|([EGMPTkmnu])|[Ee]([+\-]?\d+))?$/v;
 
-// Longer than anything that means a size; the arithmetic below grows with the exponent.
+// These limits exceed any realistic quantity and bound the cost of the BigInt arithmetic.
 const longest = 64;
 const highestExponent = 60;
 
-/** A division that rounds away from zero, as Kubernetes rounds what is too fine for it. */
+/** Kubernetes rounds excess precision away from zero. */
 const dividedUp = (value: bigint, by: bigint): bigint => {
 	const rest = value % by;
 	return (value / by) + (rest === 0n ? 0n : (value < 0n ? -1n : 1n));
@@ -39,10 +39,11 @@ const scaled = (value: bigint, exponent: number): bigint => exponent < 0
 	: value * (10n ** BigInt(exponent));
 
 /**
-A Kubernetes quantity in billionths, exactly; null for what is none. `1000m` and `1`, `1G` and `1e9` are the same, `1000M` and `1000Mi` are not.
-
-A number counts as its text, since charts write `cpu: 0.5`. What is finer than a billionth is rounded up, as `resource.ParseQuantity` of apimachinery does. Null, too, for more than 64 characters and for exponents beyond 60, which mean nothing on a machine.
-*/
+ * Parses a Kubernetes quantity into exact nano-units, so `1000m` equals `1` and `1G` equals `1e9`. Numbers are accepted
+ * because charts write `cpu: 0.5`.
+ * Finer precision is rounded up, as in `resource.ParseQuantity`. Returns null for invalid input, more than 64
+ * characters or an exponent beyond 60.
+ */
 export const quantityOf = (value: JsonValue): bigint | null => {
 	const text = typeof value === 'number' ? String(value) : value;
 	const match = typeof text === 'string' && text.length <= longest ? pattern.exec(text) : null;
@@ -56,11 +57,14 @@ export const quantityOf = (value: JsonValue): bigint | null => {
 	return scaled(number, 9 + decimal[suffix]! + Number(exponent) - fraction.length);
 };
 
-/** Whether two values are the same quantity. False where one of them is none. */
+/** Returns false if either value is not a valid quantity. */
 export const isSameQuantity = (one: JsonValue, other: JsonValue): boolean => {
 	const quantity = quantityOf(one);
 	return quantity !== null && quantity === quantityOf(other);
 };
 
-/** A quantity in billionths rounded up to whole thousandths, as the API server stores requests and limits (`SetDefaults_ResourceList` of 1.37.2). */
+/**
+ * Rounds nano-units up to a multiple of 1m, as the API server does for requests and limits (`SetDefaults_ResourceList`
+ * in Kubernetes 1.37.2).
+ */
 export const toThousandths = (quantity: bigint): bigint => dividedUp(quantity, 1_000_000n) * 1_000_000n;

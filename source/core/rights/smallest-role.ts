@@ -3,7 +3,7 @@ import {partsOf} from './wanted.ts';
 
 type Rule = {readonly apiGroups: readonly string[]; readonly resources: readonly string[]; readonly verbs: readonly string[]};
 
-/** Rules with the same verbs and group are one. */
+/** Resources with the same API group and verbs share one rule. */
 const rulesFor = (rights: readonly Right[]): readonly Rule[] => {
 	const parts = Map.groupBy(rights, ({resource}) => resource).entries().map(([resource, group]) => ({...partsOf(resource), verbs: [...new Set(group.map(({verb}) => verb))].toSorted()})).toArray();
 	return Map.groupBy(parts, ({group, verbs}) => `${group} ${verbs.join(' ')}`).values().map(group => ({
@@ -13,14 +13,14 @@ const rulesFor = (rights: readonly Right[]): readonly Rule[] => {
 	})).toArray();
 };
 
-/** The rights that are missing for sure. */
+/** Excludes permissions whose access review gave no answer. */
 export const missingRights = (rights: readonly Right[]): readonly Right[] => rights.filter(({allowed}) => allowed === false);
 
 /**
-The smallest Role that grants the rights that are missing in a namespace, and the ClusterRole for what is cluster-scoped, as one line of JSON each, which `kubectl apply -f -` takes; none where nothing is missing.
-
-It binds nobody: whom it is for, the person knows who grants it.
-*/
+ * Builds a minimal Role per namespace, and a ClusterRole if needed, that grant the denied permissions. Each is one line
+ * of JSON for `kubectl apply -f -`.
+ * No binding is generated, because the administrator chooses the subject.
+ */
 export const smallestRoles = (rights: readonly Right[], name: string): readonly string[] => {
 	const missing = missingRights(rights);
 	return Map.groupBy(missing, ({namespace}) => namespace).entries().map(([namespace, group]) => JSON.stringify({

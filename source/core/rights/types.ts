@@ -1,11 +1,11 @@
-/** One thing that a person may do or not. `without` says which conclusion is missing where it may not be done. */
+/** An RBAC permission and whether the user has it. `without` describes what cannot be determined if it is denied. */
 export type Right = {
 	readonly verb: string;
-	/** With its group where it has one, as `deployments.apps`. */
+	/** Includes the API group, if any, as in `deployments.apps`. */
 	readonly resource: string;
 	/** Null for a cluster-scoped resource. */
 	readonly namespace: string | null;
-	/** Null where the API server did not say. */
+	/** Null if the access review gave no answer. */
 	readonly allowed: boolean | null;
 	readonly needed: 'triage' | 'rollback';
 	readonly without: string;

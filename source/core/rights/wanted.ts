@@ -3,18 +3,21 @@ import {recordResource} from '../object/record-resource.ts';
 import type {Driver} from '../object/stored-object.ts';
 import type {Right} from './types.ts';
 
-/** A right that is asked about, before anybody answered. The resource is `deployments.apps`, and `secrets` for the core group. */
+/** A permission that has not been checked yet. */
 export type WantedRight = Omit<Right, 'allowed'>;
 
-/** A stored kind as rights name it. */
+/** A kind from the manifest, with the plural resource name that RBAC uses. */
 export type StoredResource = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean};
 
-/** Kinds of a release that are asked about: a chart of a hundred kinds would make the answer a list that nobody reads. */
+/** Keeps the permission report readable for charts with many kinds. */
 const mostKinds = 20;
 
 const resourceOf = ({apiVersion, plural}: StoredResource): string => groupOf(apiVersion) === '' ? plural : `${plural}.${groupOf(apiVersion)}`;
 
-/** What judging a release takes, and rolling it back: its records, its stored kinds, pods, logs and events. `kinds` are those of the newest revision, each once. */
+/**
+ * Lists the permissions needed to diagnose and roll back a release. `kinds` are the distinct kinds in the latest
+ * revision.
+ */
 export const wantedRights = (namespace: string, driver: Driver, kinds: readonly StoredResource[]): readonly WantedRight[] => {
 	const records = recordResource(driver);
 	const judging = (verb: string, resource: string, without: string, where: string | null = namespace): WantedRight => ({
@@ -25,18 +28,18 @@ export const wantedRights = (namespace: string, driver: Driver, kinds: readonly 
 	});
 	const asked = kinds.slice(0, mostKinds);
 	return [
-		judging('list', records, 'which releases and revisions there are'),
-		judging('get', records, 'what a revision holds, and whether its label is right'),
-		...asked.map(kind => judging('get', resourceOf(kind), `whether the ${kind.kind} objects are there, as stored and whose`, kind.namespaced ? namespace : null)),
-		judging('list', 'pods', 'why an object is not ready, and whether something runs Helm here'),
-		judging('get', 'pods/log', 'what a failing container wrote last'),
-		judging('list', 'events', 'what the cluster warned about'),
-		...['create', 'update', 'delete'].map(verb => rollingBack(verb, records, `whether Helm could ${verb} records under your name`)),
-		...asked.map(kind => rollingBack('patch', resourceOf(kind), `whether Helm could change the ${kind.kind} objects under your name`, kind.namespaced ? namespace : null)),
+		judging('list', records, 'which releases and revisions exist'),
+		judging('get', records, 'what a revision contains and whether its status label is correct'),
+		...asked.map(kind => judging('get', resourceOf(kind), `whether the ${kind.kind} resources exist, match the manifest and belong to the release`, kind.namespaced ? namespace : null)),
+		judging('list', 'pods', 'why a resource is not ready, and whether a pod is running Helm'),
+		judging('get', 'pods/log', 'what a failing container last logged'),
+		judging('list', 'events', 'which warning events were recorded'),
+		...['create', 'update', 'delete'].map(verb => rollingBack(verb, records, `whether Helm can ${verb} release records with your credentials`)),
+		...asked.map(kind => rollingBack('patch', resourceOf(kind), `whether Helm can patch ${kind.kind} resources with your credentials`, kind.namespaced ? namespace : null)),
 	];
 };
 
-/** The group and the resource of `deployments.apps`, `pods/log` and `secrets`. Only a group has dots. */
+/** Splits a name such as `deployments.apps`, `pods/log` or `secrets` into resource and group at the first dot. */
 export const partsOf = (resource: string): {readonly group: string; readonly resource: string} => {
 	const [plural = '', ...group] = resource.split('.');
 	return {group: group.join('.'), resource: plural};

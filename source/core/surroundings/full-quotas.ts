@@ -4,7 +4,10 @@ import {quantityOf} from '../quantity/quantity.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {FullQuota} from './types.ts';
 
-/** What ResourceQuotas leave no room for: used is as much as hard, or more where the quota was lowered. A quota without a status was not counted yet. */
+/**
+ * Finds ResourceQuota limits where `used` has reached `hard`, or exceeds it because the quota was lowered. Quotas
+ * without a status have not been calculated yet.
+ */
 export const fullQuotas = (quotas: readonly JsonValue[]): readonly FullQuota[] => quotas.filter(quota => isApiObject(quota)).flatMap(quota => {
 	const [hard, used] = [textsAt(statusOf(quota), 'hard'), textsAt(statusOf(quota), 'used')];
 	return Object.entries(hard).flatMap(([resource, most]) => {

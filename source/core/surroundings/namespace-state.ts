@@ -4,12 +4,11 @@ import {leavingOf} from '../ownership/owner-of.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {NamespaceState} from './types.ts';
 
-/** The conditions of a namespace that hold: there is none while nothing is wrong, and all of them say why a deletion does not end. */
+/** A healthy namespace has no True conditions. Each one explains why its deletion has not finished. */
 const holds = (object: Readonly<Record<string, unknown>>): NamespaceState['conditions'] => conditionsOf(object)
 	.filter(condition => hasStatus(condition, 'True'))
 	.map(({type, message}) => ({type, message}));
 
-/** What a namespace says of itself; null for what is none. */
 export const namespaceState = (value: JsonValue): NamespaceState | null => {
 	if (!isApiObject(value)) {
 		return null;
@@ -19,7 +18,8 @@ export const namespaceState = (value: JsonValue): NamespaceState | null => {
 	return {
 		name: filledTextAt(objectAt(value, 'metadata'), 'name') ?? '',
 		phase: filledTextAt(statusOf(value), 'phase') ?? (leaving === null ? 'Active' : 'Terminating'),
-		// The finalizer `kubernetes` is the namespace controller's own, which empties the namespace: every namespace has it.
+		// Every namespace has the `kubernetes` finalizer, which the namespace controller removes after deleting its
+		// content.
 		leaving: leaving === null ? null : {...leaving, finalizers: [...leaving.finalizers, ...textListAt(specOf(value), 'finalizers').filter(name => name !== 'kubernetes')]},
 		conditions: holds(value),
 	};

@@ -1,7 +1,7 @@
 import type {Leaving} from '../ownership/types.ts';
 import type {Known} from '../problem/known.ts';
 
-/** The namespace of a release. Conditions are those that hold; finalizers of both its metadata and its spec. */
+/** The release namespace, with its True conditions and the finalizers from both metadata and spec. */
 export type NamespaceState = {
 	readonly name: string;
 	readonly phase: string;
@@ -9,25 +9,24 @@ export type NamespaceState = {
 	readonly conditions: ReadonlyArray<{readonly type: string; readonly message: string}>;
 };
 
-/** A quota that leaves no room for one more. */
 export type FullQuota = {readonly quota: string; readonly resource: string; readonly used: string; readonly hard: string};
 
-/** A webhook that must answer before a stored kind is written, and has nobody behind it. */
+/** An admission webhook that must approve the release's resources but has no ready backend. */
 export type SilentWebhook = {
-	/** `ValidatingWebhookConfiguration/guard`. */
+	/** For example, `ValidatingWebhookConfiguration/guard`. */
 	readonly configuration: string;
 	readonly webhook: string;
-	/** `NAMESPACE/NAME` of the service that should answer. */
+	/** The backing Service, as `NAMESPACE/NAME`. */
 	readonly service: string;
-	/** `no-service`: it is not there; `no-endpoints`: nothing behind it is ready. */
+	/** Whether the Service is missing or has no ready endpoints. */
 	readonly why: 'no-service' | 'no-endpoints';
-	/** The stored kinds that it asks about. */
+	/** The kinds in the manifest that the webhook intercepts. */
 	readonly kinds: readonly string[];
 };
 
-/** What stands around a release, each part read by itself. */
+/** Cluster state outside the release that can block it. Each part is read independently. */
 export type Surroundings = {
-	/** Null where there is no such namespace. */
+	/** Null if the namespace does not exist. */
 	readonly namespace: Known<NamespaceState | null>;
 	readonly quotas: Known<readonly FullQuota[]>;
 	readonly webhooks: Known<readonly SilentWebhook[]>;

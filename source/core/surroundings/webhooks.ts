@@ -6,15 +6,15 @@ import type {JsonValue} from '../record/types.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** A kind that is written, as webhooks' rules name it, with the labels of the objects as Helm writes them. */
+/** A kind that Helm will write, with the labels of each of its resources, for matching against webhook rules. */
 export type WrittenKind = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean; readonly labels: readonly Labels[]};
 
-/** A webhook that must answer before these kinds are written, and the service that answers for it. */
+/** A webhook that must approve writes to `kinds`, and its backing Service. */
 export type AskedWebhook = {readonly configuration: string; readonly webhook: string; readonly service: {readonly namespace: string; readonly name: string}; readonly kinds: readonly string[]};
 
 const has = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
 
-/** Whether a rule asks about creations or updates of a kind. Under matchPolicy Equivalent any version of it counts. */
+/** Whether a rule matches CREATE or UPDATE of the kind. With `matchPolicy: Equivalent`, any version matches. */
 const isRuleOf = (rule: ApiObject, exact: boolean, {apiVersion, plural, namespaced}: WrittenKind): boolean => {
 	const scope = textAt(rule, 'scope') ?? '*';
 	const version = apiVersion.split('/').at(-1)!;
@@ -25,7 +25,10 @@ const isRuleOf = (rule: ApiObject, exact: boolean, {apiVersion, plural, namespac
 		&& (scope === '*' || (scope === 'Namespaced') === namespaced);
 };
 
-/** Where the namespace's labels are not known, a selector that asks for some takes nothing: a webhook that may not be asked stands in nobody's way. */
+/**
+ * If the namespace labels are unknown, only an empty selector matches, so a webhook that may not apply is never
+ * reported as a blocker.
+ */
 const takesNamespace = (selector: ApiObject, labels: Labels | null): boolean => labels === null ? Object.keys(selector).length === 0 : selectorTakes(selector, labels);
 
 const asks = (webhook: ApiObject, kind: WrittenKind, namespaceLabels: Labels | null): boolean => {
@@ -36,10 +39,11 @@ const asks = (webhook: ApiObject, kind: WrittenKind, namespaceLabels: Labels | n
 };
 
 /**
-The webhooks that a write of these kinds must pass, with the service behind each: failurePolicy Fail, which is the default, by rules and selectors.
-
-Labels of the namespace are null where they are not known. Left out are those that are reached by an address of their own, and those with matchConditions, which only the API server can evaluate: of these nobody can say here that they stand in the way.
-*/
+ * Finds the webhooks with `failurePolicy: Fail` (the default) whose rules and selectors match these kinds.
+ * `namespaceLabels` is null if unknown.
+ * Skips webhooks configured by URL, which cannot be checked from here, and those with `matchConditions`, which only the
+ * API server can evaluate.
+ */
 export const askedWebhooks = (configurations: readonly JsonValue[], kinds: readonly WrittenKind[], namespaceLabels: Labels | null): readonly AskedWebhook[] => configurations.filter(value => isApiObject(value)).flatMap(configuration => objectsAt(configuration, 'webhooks').flatMap(webhook => {
 	const service = objectAt(objectAt(webhook, 'clientConfig'), 'service');
 	const [namespace, name] = [filledTextAt(service, 'namespace'), filledTextAt(service, 'name')];
@@ -54,8 +58,7 @@ export const askedWebhooks = (configurations: readonly JsonValue[], kinds: reado
 		}];
 }));
 
-/** Whether an EndpointSlice holds an endpoint that is ready; one that does not say is taken for ready, as the API has it. */
+/** As the EndpointSlice API specifies, an endpoint without a `ready` condition counts as ready. */
 export const hasReadyEndpoint = (slice: JsonValue): boolean => isApiObject(slice) && objectsAt(slice, 'endpoints').some(endpoint => objectAt(endpoint, 'conditions')['ready'] !== false);
 
-/** The labels of a live object. */
 export const labelsOf = (value: JsonValue): Labels => isApiObject(value) ? textsAt(objectAt(value, 'metadata'), 'labels') : {};
