@@ -8,33 +8,32 @@ const judge = (facts: Facts): Finding | null => {
 	}
 
 	const what = whatFailed(refusal);
-	const object = shortName(refusal.said.object, 'an object');
+	const object = shortName(refusal.said.object, 'a resource');
 	const {manager} = refusal.said;
 	return refusalFinding(facts, refusal, {
-		title: `${what} failed: someone else holds a field of ${object}.`,
-		meaning: `Server-side apply takes no field with another value from ${manager ?? 'another manager'} unless it is forced to.`,
-		needs: `who changed it and why (${manager ?? 'the manager that the text names'}); the field left out of the chart where a controller holds it, else the live value in the values, or the field given back`,
-		effect: 'What nobody contests any more is applied, and the other manager keeps what it holds.',
-		unseen: 'every field that a forced run would take, and their live values',
+		title: `${what} failed: field manager conflict on ${object}.`,
+		meaning: `Server-side apply does not overwrite a field owned by ${manager ?? 'another field manager'} unless forced.`,
+		needs: `the conflict with ${manager ?? 'the field manager in the error'} resolved: find out why the field changed, then omit it from the chart if a controller owns it, copy the live value into your values, or return the field to Helm`,
+		effect: 'Applies the chart without conflicts. The other field manager keeps its fields.',
+		unseen: 'the fields that --force-conflicts would overwrite, and their live values',
 		avoid: [
-			'Do not make --force-conflicts a habit: it takes every contested field of the release, and fights with a controller for good.',
-			'Do not force where the manager is helm itself: then another release applies the object.',
+			'Do not use --force-conflicts routinely: it overwrites every conflicting field in the release and keeps fighting controllers.',
+			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
 		],
 	});
 };
 
-/** Another field manager holds what the chart wants. */
 export const applyConflict: Row = {
 	id: 'apply-conflict',
-	title: 'Someone else holds the field',
+	title: 'Field manager conflict',
 	severity: 'warning',
 	words: {
-		meaning: 'Helm 4 applies on the server, and the API server refuses a value for a field that another manager holds with another one: an autoscaler, an edit by hand, an operator, another release.',
-		impact: 'The operation failed. Objects without a conflict may have been applied; what it dropped is not deleted.',
-		evidence: 'Manager, path, live value and the value of the chart, for each contested field.',
-		safe: 'A controller or an autoscaler: leave the field out of the chart. An edit by hand: ask who and why, then take the value into the values, or take the field back in one forced run after reading every field that it takes.',
-		dangerous: 'A standing --force-conflicts. Server-side apply forced on for everything.',
-		sources: ['k3s-io/helm-controller issue 343', 'elastic/cloud-on-k8s issue 8975', 'tried on Helm 4.3.1'],
+		meaning: 'Helm 4 uses server-side apply. The API server rejects a change to a field that another field manager owns, such as an autoscaler, a manual edit, an operator or another release.',
+		impact: 'The operation failed. Resources without conflicts may have been applied. Resources removed from the chart were not deleted.',
+		evidence: 'For each conflicting field, check the field manager, the path, the live value and the chart\'s value.',
+		safe: 'If a controller or autoscaler owns the field, omit it from the chart. For a manual edit, find out who made it and why. Then copy the value into your values, or review every conflict and run once with --force-conflicts.',
+		dangerous: 'Leaving --force-conflicts on permanently. Forcing server-side apply for every release.',
+		sources: ['k3s-io/helm-controller issue 343', 'elastic/cloud-on-k8s issue 8975', 'verified on Helm 4.3.1'],
 	},
 	judge,
 };

@@ -8,18 +8,21 @@ import type {Evidence, Facts, Finding, Row} from '../types.ts';
 const codes: readonly AnomalyCode[] = ['newest-undecodable', 'no-info', 'undecodable', 'unknown-status'];
 
 const titles: Readonly<Record<string, (anomaly: Anomaly) => string>> = {
-	'newest-undecodable': ({revisions}) => `Record ${revisions[0] ?? ''}, the newest, cannot be read.`,
-	'no-info': ({revisions}) => `Record ${revisions[0] ?? ''} has no info: helm list crashes on it.`,
-	undecodable: ({revisions}) => `An older record, ${revisions[0] ?? 'without a number'}, cannot be read.`,
-	'unknown-status': ({revisions}) => `Record ${revisions[0] ?? ''} has a status that Helm does not know.`,
+	'newest-undecodable': ({revisions}) => `The latest release record (revision ${revisions[0] ?? 'unknown'}) cannot be decoded.`,
+	'no-info': ({revisions}) => `The record of revision ${revisions[0] ?? 'unknown'} has no info field, which crashes helm list.`,
+	undecodable: ({revisions}) => `An older release record (revision ${revisions[0] ?? 'unknown'}) cannot be decoded.`,
+	'unknown-status': ({revisions}) => `Revision ${revisions[0] ?? 'unknown'} has a status that Helm does not recognize.`,
 };
 
-/** Whether no live object of the kinds that charts make carries the release's marks and is not listed by what Helm works with: a broken revision alone had created nothing that is still there. */
+/**
+ * Whether the readable manifest lists every live resource that has this release's ownership metadata. If so, the
+ * corrupt revision left nothing behind. Only common kinds are searched.
+ */
 const nothingUnlisted = ({drift}: Facts): boolean => drift.known && drift.value.report.unknown.length === 0 && drift.value.report.objects.every(({state}) => state !== 'unlisted');
 
 const leftBehind = (facts: Facts): Evidence => nothingUnlisted(facts)
-	? seenAt('no live object of the usual kinds is this record\'s alone', 'live objects')
-	: notSeen('objects that this revision alone had created', 'not read');
+	? seenAt('no live resource of a common kind belongs only to this revision', 'live resources')
+	: notSeen('resources created only by this revision', 'not read');
 
 const judge = (facts: Facts): Finding | null => {
 	const {history} = facts;
@@ -50,40 +53,39 @@ const judge = (facts: Facts): Finding | null => {
 		options: unreadable ? [setAsideOption(facts, broken, last?.revision ?? null)] : [],
 		recommended: unreadable && last !== null && (grave || nothingUnlisted(facts)) ? 'set-aside' : null,
 		avoid: [
-			'Do not go by helm list: it hides this record.',
-			'Do not delete the records of this release: the readable ones are what Helm works on with.',
+			'Do not rely on helm list: it hides this record.',
+			'Do not delete all records of this release: Helm needs the readable ones.',
 		],
 	};
 };
 
 const meaning = (first: Anomaly, last: Revision | null, blocking: Revision | null): string => {
 	if (first.code === 'no-info') {
-		return 'helm list ends with a panic for the whole namespace, and shows no release of it.';
+		return 'helm list panics and shows no releases for the whole namespace.';
 	}
 
 	if (last === null) {
-		return 'Helm reads none of its records: history is empty, upgrade finds no revision, and install takes the name for free.';
+		return 'Helm cannot read any record of this release: the history is empty, upgrade finds no revision, and install treats the name as unused.';
 	}
 
 	if (blocking !== null) {
-		return `Helm takes ${last.revision} as the last. Upgrade and rollback end with "release: already exists": the number ${last.revision! + 1} is taken.`;
+		return `Helm treats revision ${last.revision} as the latest. Upgrade and rollback fail with "release: already exists" because revision ${last.revision! + 1} exists.`;
 	}
 
-	return first.code === 'unknown-status' ? 'No list of Helm shows this release by that record.' : 'Helm skips it without a word. Nothing else depends on it now.';
+	return first.code === 'unknown-status' ? 'helm list never shows a record with this status.' : 'Helm silently skips this record. Nothing currently depends on it.';
 };
 
-/** A record that Helm cannot read, or stumbles over. */
 export const corruptRecord: Row = {
 	id: 'corrupt-record',
-	title: 'A record cannot be read',
+	title: 'Corrupt release record',
 	severity: 'critical',
 	words: {
-		meaning: 'The payload of a record is cut, damaged, empty or no release at all. Helm skips such a record without a word; only a debug log tells.',
-		impact: 'With the newest one broken, an older revision counts as the last, list and history show it as if nothing had happened, and every upgrade and rollback ends with "release: already exists". Without info in the body, helm list ends with a panic for the whole namespace.',
-		evidence: 'The layer and the byte where decoding ends; who wrote the object last; whether the other revisions are whole; backups of the Secret.',
-		safe: 'Put the record back from a backup, labels and type included. Else save it and set it aside, if another revision can be the base, after looking for objects that it alone had created.',
-		dangerous: 'Relying on helm list, which hides it. Deleting all records of the release.',
-		sources: ['helm/helm issues 8409, 8951 and 9912', 'rancher/rancher issue 36214', 'pkg/storage/driver of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The payload of a release record is truncated, damaged, empty or not a release. Helm skips the record and reports it only in debug logs.',
+		impact: 'If the latest record is corrupt, helm list and helm history show an older revision as the latest, and every upgrade and rollback fails with "release: already exists". If the body has no info field, helm list panics for the whole namespace.',
+		evidence: 'Check the encoding layer and byte offset where decoding fails, who last modified the record, whether the other revisions are intact, and whether the Secret has a backup.',
+		safe: 'Restore the record from a backup, including its labels and type. Otherwise, if another revision is usable, check for resources that only the corrupt revision created, then back up and delete the record.',
+		dangerous: 'Relying on helm list, which hides the record. Deleting all records of the release.',
+		sources: ['helm/helm issues 8409, 8951 and 9912', 'rancher/rancher issue 36214', 'pkg/storage/driver of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

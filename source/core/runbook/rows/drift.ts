@@ -10,23 +10,22 @@ import {takenOf} from '../taken.ts';
 import {unseenIn} from '../unseen-objects.ts';
 import type {Evidence, Facts, Finding, Row} from '../types.ts';
 
-/** The most differences that are told one by one. */
 const most = 6;
 
 const outcomes: Readonly<Record<OutcomeWord, string>> = {
-	restored: 'the next upgrade puts it back',
-	survives: 'the next upgrade leaves it',
-	fails: 'the next upgrade fails on it',
-	unknown: 'what the next upgrade does is not known',
+	restored: 'the next upgrade reverts the change',
+	survives: 'the next upgrade keeps the change',
+	fails: 'the next upgrade will fail',
+	unknown: 'the effect of the next upgrade is unknown',
 };
 
-/** A Job that removes itself when it is done is meant to be gone. */
+/** A Job with `ttlSecondsAfterFinished` is expected to disappear. */
 const removesItself = ({kind, document}: ObjectDrift): boolean => {
 	const stored = document?.value ?? null;
 	return kind === 'Job' && isApiObject(stored) && Object.hasOwn(objectAt(stored, 'spec'), 'ttlSecondsAfterFinished');
 };
 
-/** What is another release's by now has a row of its own. */
+/** Resources owned elsewhere are reported by the `stolen-object` rule instead. */
 const isTaken = (facts: Facts, {address}: ObjectDrift): boolean => takenOf(facts).some(object => object.address === address);
 
 const isDrift = (object: ObjectDrift, facts: Facts): boolean => (['differs', 'foreign', 'unlisted'].includes(object.state) || (object.state === 'missing' && !removesItself(object))) && !isTaken(facts, object);
@@ -53,37 +52,37 @@ const ofObject = (object: ObjectDrift): readonly Evidence[] => {
 const titleOf = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {
 	const count = (state: ObjectDrift['state']): number => objects.filter(object => object.state === state).length;
 	const [missing, unlisted, foreign] = [count('missing'), count('unlisted'), count('foreign')];
-	const many = (number: number): string => number === 1 ? '1 object' : `${number} objects`;
+	const many = (number: number): string => number === 1 ? '1 resource' : `${number} resources`;
 	if (missing === objects.length) {
-		return `${many(missing)} of revision ${revision} ${missing === 1 ? 'is' : 'are'} not there: ${worst}.`;
+		return `${many(missing)} of revision ${revision} ${missing === 1 ? 'is' : 'are'} missing: ${worst}.`;
 	}
 
 	if (unlisted === objects.length) {
-		return `${many(unlisted)} of this release ${unlisted === 1 ? 'is' : 'are'} live, and ${revision} does not list ${unlisted === 1 ? 'it' : 'them'}.`;
+		return `${many(unlisted)} of this release ${unlisted === 1 ? 'exists but is' : 'exist but are'} not in revision ${revision}.`;
 	}
 
 	return foreign === objects.length
-		? `${many(foreign)} of revision ${revision} ${foreign === 1 ? 'carries' : 'carry'} the marks of another release.`
-		: `Live differs from ${revision} in ${many(objects.length)}: ${worst}.`;
+		? `${many(foreign)} of revision ${revision} ${foreign === 1 ? 'has' : 'have'} another release's ownership metadata.`
+		: `${many(objects.length)} drifted from revision ${revision}: ${worst}.`;
 };
 
 const effectOf = (outcome: OutcomeWord): string => ({
-	fails: 'Take what was changed on purpose into the values and have it put back live first: as it is, Helm\'s apply is refused with a conflict.',
-	restored: 'Take what was changed on purpose into the values before: an upgrade puts everything else back.',
-	survives: 'An upgrade leaves it as it is. Take it into the chart, or put it back by hand.',
-	unknown: 'Rehearse it before: what it does to these differences is not known.',
+	fails: 'First copy intended changes into your values and revert the live edits. Otherwise the upgrade fails with a conflict.',
+	restored: 'First copy intended changes into your values: the upgrade reverts everything else.',
+	survives: 'An upgrade keeps the change. Add it to the chart or revert it manually.',
+	unknown: 'Do a dry run first: the effect of an upgrade on these differences is unknown.',
 }[outcome]);
 
 const undecided = (revision: number | null, unseen: readonly ObjectDrift[]): Finding => ({
 	row: 'drift',
 	severity: 'info',
 	confidence: 'cannot-tell',
-	title: `Whether ${unseen.length === 1 ? '1 object' : `${unseen.length} objects`} of revision ${revision} ${unseen.length === 1 ? 'is' : 'are'} there cannot be told.`,
-	meaning: 'What was saved holds nothing of that kind: it is gone, or was not saved.',
+	title: `Cannot determine whether ${unseen.length === 1 ? '1 resource' : `${unseen.length} resources`} of revision ${revision} ${unseen.length === 1 ? 'exists' : 'exist'}.`,
+	meaning: 'The input has no resources of that kind: they were either deleted or not saved.',
 	evidence: unseen.slice(0, most).flatMap(object => ofObject(object)),
 	options: [],
 	recommended: null,
-	avoid: ['Do not take it for there, nor for gone: kubectl get on the cluster, or a folder that holds the kind, settles it.'],
+	avoid: ['Do not assume that a resource exists or was deleted: check with kubectl get, or add that kind to the input.'],
 });
 
 const judge = (facts: Facts): Finding | null => {
@@ -107,37 +106,36 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'warning',
 		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
 		title: titleOf(last.revision, objects, outcomes[worst]),
-		meaning: 'Helm\'s records say nothing of it. Ask who did it and why before anything puts it back: it may keep the service up.',
+		meaning: 'Helm does not record these changes. Find out who made them and why before reverting: they may be keeping the service up.',
 		evidence: [
 			...lines.slice(0, most),
 			...(lines.length > most
-				? [seenAt(`${lines.length - most} more differences`, 'live objects')]
+				? [seenAt(`${lines.length - most} more differences`, 'live resources')]
 				: []),
 			...reasonsNotReady(facts),
-			inRecord(last, 'deployed, as Helm takes it'),
+			inRecord(last, 'deployed according to Helm'),
 		],
-		options: [{...upgradeOption(effectOf(worst)), title: 'Settle it, then upgrade'}],
+		options: [{...upgradeOption(effectOf(worst)), title: 'Resolve the drift, then upgrade'}],
 		recommended: null,
 		avoid: [
-			'Do not believe the success line of a rollback: what both revisions hold alike it may not touch.',
-			'Do not force: --force-conflicts takes every field of the release that somebody else holds, and --force-replace makes objects anew.',
-			...(objects.some(({state}) => state === 'foreign') ? ['Do not upgrade, roll back or uninstall before it is known which release the object belongs to.'] : []),
+			'Do not assume that a successful rollback fixed the drift: it may skip fields that are the same in both revisions.',
+			'Do not force the upgrade: --force-conflicts overwrites every conflicting field, and --force-replace replaces whole resources.',
+			...(objects.some(({state}) => state === 'foreign') ? ['Do not upgrade, roll back or uninstall until you know which release owns the resource.'] : []),
 		],
 	};
 };
 
-/** Live objects are not what the deployed revision holds. */
 export const drift: Row = {
 	id: 'drift',
-	title: 'Live differs from the records',
+	title: 'Live resources have drifted',
 	severity: 'warning',
 	words: {
-		meaning: 'Somebody or something changed, deleted or left objects of a release that Helm calls deployed. Helm looks at no live object until its next write.',
-		impact: 'The next upgrade puts the change back, leaves it, or fails on it: server-side apply refuses a field that another writer holds, client-side apply overwrites it, and a custom resource is left as it is.',
-		evidence: 'The field, who holds it and since when, and what the next upgrade does to it. helm-triage drift shows the values.',
-		safe: 'Ask who did it and why. Take what is meant into the values; put single fields back by a patch that tests the old value. Then upgrade.',
-		dangerous: 'Believing that an upgrade or a rollback repaired it. --force-replace. A partial apply as field manager helm, which takes the object\'s other fields away.',
-		sources: ['helm/helm issues 13346 and 10363', 'databus23/helm-diff issues 455, 508 and 917', 'each kind of edit tried on Helm 3.22.0 and 4.3.1, client-side and server-side'],
+		meaning: 'Resources of a deployed release were changed, deleted or left behind outside Helm. Helm does not read live resources until its next operation.',
+		impact: 'The next upgrade reverts the change, keeps it or fails. Server-side apply rejects a field that another field manager owns. Client-side apply overwrites it, except on custom resources.',
+		evidence: 'Check which field changed, which field manager changed it and when, and what the next upgrade will do. helm-triage drift shows the values.',
+		safe: 'Find out who made the change and why. Copy intended changes into your values, and revert other fields with a JSON patch that tests the old value. Then upgrade.',
+		dangerous: 'Assuming that an upgrade or rollback fixed the drift. Using --force-replace. Applying a partial resource as field manager helm, which removes its other fields.',
+		sources: ['helm/helm issues 13346 and 10363', 'databus23/helm-diff issues 455, 508 and 917', 'each kind of edit verified on Helm 3.22.0 and 4.3.1, client-side and server-side'],
 	},
 	judge,
 };

@@ -14,23 +14,23 @@ const whatFailed = (revision: Revision): string => {
 	const {kind} = describeText(revision.description);
 	const to = rollbackTarget(revision);
 	if (kind === 'rollback-failed' || to !== null) {
-		return `The rollback${to === null ? '' : ` to ${to}`} that made ${revision.revision} failed`;
+		return `Rollback${to === null ? '' : ` to revision ${to}`} failed as revision ${revision.revision}`;
 	}
 
-	return kind === 'upgrade-failed' ? `The upgrade to ${revision.revision} failed` : `Revision ${revision.revision} is failed`;
+	return kind === 'upgrade-failed' ? `Upgrade to revision ${revision.revision} failed` : `Revision ${revision.revision} failed`;
 };
 
 type Told = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
 
-/** What is said where live was read: which of the two runs, and whether it is ready. */
+/** Summarizes whether the failed or the deployed revision is running, and whether it is ready. */
 const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
 	const failed = whatFailed(last);
 	const serving = scoreOf(facts, deployed.revision);
 	const tried = scoreOf(facts, last.revision);
 	if (tried === null) {
 		return {
-			title: `${failed}; ${deployed.revision} is still the deployed one.`,
-			meaning: 'The next upgrade works. What runs may be either of the two, or a part of each: live was not looked at.',
+			title: `${failed}; revision ${deployed.revision} is still deployed.`,
+			meaning: 'Upgrades are not blocked. Live resources were not checked, so either revision or a mix of both may be running.',
 			confidence: 'cannot-tell',
 			recommended: null,
 		};
@@ -38,8 +38,8 @@ const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
 
 	if (tried.whole === 'yes') {
 		return {
-			title: `${failed}, and all of it is live and ready.`,
-			meaning: `Leave it: the next upgrade works on a failed record. ${deployed.revision} is still the deployed one.`,
+			title: `${failed}, but it is fully applied and ready.`,
+			meaning: `No action is needed: a failed revision does not block upgrades. Helm still lists revision ${deployed.revision} as deployed.`,
 			confidence: 'likely',
 			recommended: null,
 		};
@@ -47,16 +47,16 @@ const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
 
 	if (serving?.whole === 'yes') {
 		return {
-			title: `${failed}; ${deployed.revision} is still deployed, live and ready.`,
-			meaning: `${deployed.revision} serves as before. Mend the cause, then upgrade again: it works on a failed record.`,
+			title: `${failed}; revision ${deployed.revision} is still deployed and ready.`,
+			meaning: `Revision ${deployed.revision} is still serving. Fix the cause and upgrade again: a failed revision does not block upgrades.`,
 			confidence: 'likely',
 			recommended: 'upgrade',
 		};
 	}
 
 	return {
-		title: `${failed}; ${deployed.revision} is still the deployed one.`,
-		meaning: 'What runs is neither of the two whole. The next upgrade works on a failed record.',
+		title: `${failed}; revision ${deployed.revision} is still deployed.`,
+		meaning: 'Neither revision is fully applied and ready. A failed revision does not block upgrades.',
 		confidence: 'likely',
 		recommended: 'upgrade',
 	};
@@ -82,37 +82,36 @@ const judge = (facts: Facts): Finding | null => {
 			...(hooks.length === 0 ? [] : [inRecord(last, `hooks that ran or may have run: ${hookNames(hooks)}`)]),
 			...writtenBy(last),
 			...liveEvidence(facts),
-			...(facts.drift.known ? [] : [notSeen(`whether the objects of ${last.revision} are live and ready`, 'not read')]),
+			...(facts.drift.known ? [] : [notSeen(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			upgradeOption('Mend the cause, then run the same upgrade again: Helm compares with the deployed revision.'),
+			upgradeOption('Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
 			...(to === null
 				? []
 				: [rollbackOption(facts, {
 					to,
 					risk: hooks.length > 0 ? 'high' : 'medium',
-					warning: hooks.length === 0 ? null : `${hookNames(hooks)} ran or may have run: going back does not undo what it did.`,
+					warning: hooks.length === 0 ? null : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 				})]),
 		],
 		avoid: [
-			'Do not roll back for the status alone: after a wait that ran out, the new revision is often up by now.',
-			'Do not run helm rollback without a number: it takes the revision before the last, whatever that is.',
+			'Do not roll back just because the status is failed: the new revision often becomes ready after a timeout.',
+			'Do not run helm rollback without a revision: it picks the previous one, even if that failed.',
 		],
 	};
 };
 
-/** The newest revision failed above one that is still deployed. */
 export const failedButServing: Row = {
 	id: 'failed-but-serving',
-	title: 'Failed above a deployed revision',
+	title: 'Failed, older revision deployed',
 	severity: 'warning',
 	words: {
-		meaning: 'The newest operation failed, and an older revision is still deployed in Helm\'s records. A refused object, a hook, a wait that ran out and an interrupted client all end like that.',
-		impact: 'Upgrades work on. Live may be the old revision, the new one or a mixture: one refused object does not stop the others, and a wait that ran out had applied everything.',
-		evidence: 'The description of the failed record; which objects are not ready now, and why; whether live equals the failed revision or the deployed one.',
-		safe: 'Read the failure. Where everything is ready by now, leave it: the next upgrade works on a failed record. Where an object was refused, mend the cause and upgrade again. Roll back only with a reason.',
-		dangerous: 'Rolling back an upgrade that is healthy by now. A rollback without a number, which takes the revision before the last.',
-		sources: ['helm/helm issues 12154, 30735 and 7914', 'pkg/action/upgrade.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The latest operation failed, and Helm still lists an older revision as deployed. Typical causes are a rejected resource, a failed hook, a timeout or an interrupted client.',
+		impact: 'Upgrades still work. The cluster may run the old revision, the new one or a mix: Helm continues after a rejected update, and a timeout happens after everything is applied.',
+		evidence: 'Read the description of the failed revision. Check which resources are not ready and why, and which revision the live resources match.',
+		safe: 'Read the error. If everything is ready now, do nothing: a failed revision does not block upgrades. If a resource was rejected, fix the cause and upgrade again. Roll back only for a specific reason.',
+		dangerous: 'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision, which picks the previous one.',
+		sources: ['helm/helm issues 12154, 30735 and 7914', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -18,35 +18,34 @@ const judge = (facts: Facts): Finding | null => {
 		row: 'final-write-lost',
 		severity: 'critical',
 		confidence: lockConfidence(lock, facts),
-		title: `The upgrade to ${pending.revision} went through, but its last write was lost.`,
-		meaning: `${pending.revision} runs. Helm refuses every upgrade of ${history.release.name} until its record says so.`,
+		title: `Upgrade to revision ${pending.revision} finished, but its status is still pending.`,
+		meaning: `Revision ${pending.revision} is running. Helm rejects every upgrade of ${history.release.name} until the status is updated.`,
 		evidence: lockEvidence(facts, lock, pending),
 		options: [
 			completeOption(facts, {revision: pending.revision, previous: supersededByPending(history, pending) === null ? deployed : null, needs: null}),
 			markFailedOption(facts, pending.revision, deployed),
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'high', warning: 'It undoes an upgrade that had applied everything.'})]),
+			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'high', warning: 'This reverts an upgrade that was fully applied.'})]),
 		],
 		recommended: 'complete',
 		avoid: [
-			`Do not roll back to be rid of the lock: it takes ${pending.revision} away, which works.`,
-			'Do not delete the newest record: Helm would not know what was applied.',
-			'Do not change the label alone: Helm reads the lock from the body.',
+			`Do not roll back to clear the lock: it reverts revision ${pending.revision}, which is working.`,
+			'Do not delete the latest release record: Helm would lose track of what was applied.',
+			'Do not change only the status label: Helm reads the lock from the record body.',
 		],
 	};
 };
 
-/** A pending upgrade that did all its work: only the record does not know it. */
 export const finalWriteLost: Row = {
 	id: 'final-write-lost',
-	title: 'Done, but the last write was lost',
+	title: 'Finished, but still pending',
 	severity: 'critical',
 	words: {
-		meaning: 'The upgrade applied everything, its objects are ready and its hooks are done. The write that makes its record deployed did not arrive: a token ran out, the API server was away, or the client may create records and not change them.',
-		impact: 'Helm refuses every further upgrade of the release, although the new revision runs as it should.',
-		evidence: 'Every object of the pending manifest equal to its live one and ready; the live Jobs of its post-upgrade hooks, since the record learns their end only with the next write; a base that says superseded since the upgrade began. The pending and the previous revision side by side.',
-		safe: 'Complete the record: it becomes deployed first, then the previous one superseded, body and label, with a backup. Or mark it failed, then upgrade: what runs stays.',
-		dangerous: 'Rolling back: it undoes a good release. Completing while a post-upgrade hook never ran.',
-		sources: ['rancher/rancher issue 53134', 'helm/helm issues 4558 and 9843', 'made with a client that may not update Secrets, on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The upgrade applied everything, its resources are ready and its hooks finished, but Helm could not mark the revision deployed. A token expired, the API server was unreachable, or the client can create release records but not update them.',
+		impact: 'Helm rejects every further upgrade, although the new revision is running correctly.',
+		evidence: 'Check that every resource matches the pending manifest and is ready. Check the post-upgrade hook Jobs in the cluster, because Helm records their completion only with its next write. Compare with the previous revision, and see whether it was superseded after the upgrade began.',
+		safe: 'Back up the records, mark the pending revision deployed, then mark the previous one superseded, in both body and label. Alternatively, mark it failed and upgrade. Neither status change affects live resources.',
+		dangerous: 'Rolling back, which reverts a working release. Marking the revision deployed if a post-upgrade hook never ran.',
+		sources: ['rancher/rancher issue 53134', 'helm/helm issues 4558 and 9843', 'reproduced on Helm 3.22.0 and 4.3.1 with a client that cannot update Secrets'],
 	},
 	judge,
 };

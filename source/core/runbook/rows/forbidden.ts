@@ -11,37 +11,37 @@ import type {
 	Row,
 } from '../types.ts';
 
-/** The most rights that are told one by one. */
 const most = 6;
 
-/** How the Role is called that is printed. */
 const roleName = 'helm-release';
 
 const rightName = ({verb, resource, namespace}: Pick<Right, 'verb' | 'resource' | 'namespace'>): string => `${verb} ${resource}${namespace === null ? '' : ` in ${namespace}`}`;
 
-/** The smallest Role as something to ask for; it binds nobody. */
+/** Suggests a least-privilege Role to request. No RoleBinding is included. */
 const roleOption = (rights: readonly Right[], who: string): Option => ({
 	id: 'wait',
-	title: 'Grant the smallest Role',
+	title: 'Grant a minimal Role',
 	risk: 'low',
 	command: null,
-	needs: `somebody who may grant rights, with these given to kubectl apply -f - and bound to ${who}: ${smallestRoles(rights, roleName).join(' ')}`,
-	effect: 'What was refused is allowed, and nothing more.',
-	undo: 'The Role and its binding are deleted.',
+	needs: `an RBAC administrator to apply this with kubectl apply -f - and bind it to ${who}: ${smallestRoles(rights, roleName).join(' ')}`,
+	effect: 'Grants only the missing permissions.',
+	undo: 'Delete the Role and its binding.',
 	revision: null,
 });
 
-const notAllowed = (right: Right): Evidence => seenAt(`you may not ${rightName(right)}: not known is ${right.without}`, 'your rights');
+const notAllowed = (right: Right): Evidence => seenAt(`you cannot ${rightName(right)}; not checked: ${right.without}`, 'your permissions');
 
-/** What the person may do of what the operation needed, where that was asked. */
+/** Reports whether the current user has the permission that the failed operation lacked, if that was checked. */
 const yours = ({rights}: Facts, right: Pick<Right, 'verb' | 'resource' | 'namespace'> | null): readonly Evidence[] => {
 	const own = right === null || !rights.known ? undefined : rights.value.find(({verb, resource, namespace}) => verb === right.verb && resource === right.resource && namespace === right.namespace);
 	return own === undefined || own.allowed === null
 		? []
-		: [seenAt(`you yourself ${own.allowed ? 'may' : 'may not'} ${rightName(own)}`, 'your rights')];
+		: [seenAt(`you ${own.allowed ? 'can' : 'cannot'} ${rightName(own)}`, 'your permissions')];
 };
 
-/** Rights that this verdict lacks: nothing is wrong with the release by that, and nobody should take its silence for health. */
+/**
+ * Reports permissions that triage itself lacks, so that the user does not mistake an incomplete diagnosis for health.
+ */
 const ofPerson = ({rights}: Facts): Finding | null => {
 	const missing = rights.known ? missingRights(rights.value).filter(({needed}) => needed === 'triage') : [];
 	const [first] = missing;
@@ -51,14 +51,14 @@ const ofPerson = ({rights}: Facts): Finding | null => {
 			row: 'forbidden',
 			severity: 'info',
 			confidence: 'certain',
-			title: `You may not ${rightName(first)}${missing.length === 1 ? '' : `, and ${missing.length - 1} more ${missing.length === 2 ? 'right is' : 'rights are'} missing`}.`,
-			meaning: 'The verdict rests on what you may read. What is missing may hide a cause.',
+			title: `You cannot ${rightName(first)}${missing.length === 1 ? '' : `, and ${missing.length - 1} more ${missing.length === 2 ? 'permission is' : 'permissions are'} missing`}.`,
+			meaning: 'The diagnosis covers only what you can read, so it may miss a cause.',
 			evidence: [...missing.slice(0, most).map(right => notAllowed(right)), ...(missing.length > most
-				? [seenAt(`${missing.length - most} more rights are missing`, 'your rights')]
+				? [seenAt(`${missing.length - most} more permissions are missing`, 'your permissions')]
 				: [])],
 			options: [roleOption(missing, 'you')],
 			recommended: null,
-			avoid: ['Do not take what is not shown for absent, and do not ask for cluster-admin.'],
+			avoid: ['Do not assume that resources you cannot see are absent, and do not request cluster-admin.'],
 		};
 };
 
@@ -69,18 +69,18 @@ const judge = (facts: Facts): Finding | null => {
 	}
 
 	const what = whatFailed(refusal);
-	const object = shortName(refusal.said.object, 'an object');
+	const object = shortName(refusal.said.object, 'a resource');
 	const right = rightInText(refusal.revision?.description ?? refusal.said.text);
 	const own = yours(facts, right);
 	const found = refusalFinding(facts, refusal, {
-		title: `${what} failed: a right is missing for ${object}.`,
-		meaning: 'Whoever ran it may not do what the text says. Other objects may have been applied.',
-		needs: 'the one right that the text names, or somebody who has it',
-		effect: 'The same upgrade passes once the right is there.',
-		unseen: 'what you yourself may do',
+		title: `${what} failed: missing RBAC permission for ${object}.`,
+		meaning: 'The account that ran Helm lacks the permission named in the error. Other resources may have been applied.',
+		needs: 'the permission named in the error, or an account that has it',
+		effect: 'The same upgrade succeeds once the permission is granted.',
+		unseen: 'your own permissions',
 		avoid: [
-			'Do not give cluster-admin to get past this: grant the verb and the resource that the text names.',
-			'Do not roll back with the same rights: a rollback writes the same objects.',
+			'Do not grant cluster-admin to work around this: grant only the verb and resource named in the error.',
+			'Do not roll back with the same permissions: a rollback writes the same resources.',
 		],
 		noWayBack: true,
 	});
@@ -91,18 +91,17 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-/** Who ran Helm lacked a right. */
 export const forbidden: Row = {
 	id: 'forbidden',
-	title: 'A right is missing',
+	title: 'Missing RBAC permission',
 	severity: 'warning',
 	words: {
-		meaning: 'The API server refused a request because the user or service account lacks the right.',
-		impact: 'The operation failed; what came before may have been applied. A list that is forbidden looks as if there were nothing.',
-		evidence: 'User, verb, resource and namespace in the description. What you yourself may do, asked by a SelfSubjectRulesReview, which stores nothing, and which conclusions are missing without it.',
-		safe: 'Grant the smallest Role that holds the named verb and resource, which is printed, or let somebody run it who has it. Then the same upgrade again.',
-		dangerous: 'Granting cluster-admin. Reading "no releases" as "none exist".',
-		sources: ['helm/helm issues 8165 and 12821', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The API server rejected a request because the user or service account lacks an RBAC permission.',
+		impact: 'The operation failed, and earlier resources may have been applied. A forbidden list can look like an empty one.',
+		evidence: 'The revision description names the user, verb, resource and namespace. helm-triage checks your own permissions with a read-only SelfSubjectRulesReview and lists the checks it could not run.',
+		safe: 'Grant the minimal Role that helm-triage prints, or use an account that has the permission. Then retry the upgrade.',
+		dangerous: 'Granting cluster-admin. Assuming that an empty list means no releases exist.',
+		sources: ['helm/helm issues 8165 and 12821', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

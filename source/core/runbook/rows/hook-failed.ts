@@ -13,30 +13,29 @@ const judge = (facts: Facts): Finding | null => {
 	return refusalFinding(facts, refusal, {
 		title: `${what} failed: ${hook} did not succeed.`,
 		meaning: post
-			? 'Everything was applied before this hook ran, and is live. What the hook was to do is undone or half done.'
-			: 'Nothing of the new manifest was applied: the hook ran before. What it did itself stays.',
-		needs: `the log of ${hook} read and saved, its cause mended, and a Job that is left taken away by its exact name, once it has ended`,
-		effect: 'The hooks run again from the first, so they must bear that.',
+			? 'All resources were applied before this hook ran. The hook\'s own work may be incomplete.'
+			: 'The hook ran before the new manifest, so nothing was applied. Any changes made by the hook remain.',
+		needs: `a fix for ${hook}: read and save its logs, fix the cause, and delete any finished leftover Job by name`,
+		effect: 'All hooks run again, so they must be idempotent.',
 		unseen: 'the live Job, its pods and their logs',
 		avoid: [
-			'Do not pass --no-hooks to get past a database migration.',
-			'Do not roll back once a migration ran forward: a rollback runs the hooks of its target, and undoes no data.',
+			'Do not use --no-hooks to skip a database migration.',
+			'Do not roll back after a migration has run: a rollback runs the target revision\'s hooks and does not restore data.',
 		],
 	});
 };
 
-/** A hook of the newest operation failed. */
 export const hookFailed: Row = {
 	id: 'hook-failed',
 	title: 'A hook failed',
 	severity: 'warning',
 	words: {
-		meaning: 'A hook, mostly a Job that migrates or checks, failed or ran out of time, and Helm ended there.',
-		impact: 'A hook before the upgrade: nothing was applied. One after it: everything was. Either way the record says failed.',
-		evidence: 'The hook\'s event, weight and delete policy; the Job\'s conditions; the last state and the log of its pods, or that the policy deleted them.',
-		safe: 'Read the log and save it, mend the cause, take away a leftover Job by its exact name once it has ended, then run the same again. Without hooks only where the hook may be left out and is understood.',
-		dangerous: 'Skipping hooks past a database migration. A rollback after a migration ran forward.',
-		sources: ['helm/helm issues 9864, 10720 and 5674', 'pkg/action/hooks.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'A hook, usually a migration or check Job, failed or timed out, and Helm stopped.',
+		impact: 'After a failed pre hook, nothing was applied. After a failed post hook, everything was. In both cases the revision is marked failed.',
+		evidence: 'Check the hook\'s event, weight and delete policy, the Job\'s conditions, and the last state and logs of its pods, unless the policy deleted them.',
+		safe: 'Read and save the logs, fix the cause, delete any finished leftover Job by name, then retry. Use --no-hooks only if you know that the hook is safe to skip.',
+		dangerous: 'Skipping a database migration hook. Rolling back after a migration has run.',
+		sources: ['helm/helm issues 9864, 10720 and 5674', 'pkg/action/hooks.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -8,16 +8,16 @@ import {repairOption, upgradeOption} from '../options.ts';
 import {sizesOf} from '../record-sizes.ts';
 import type {Facts, Finding, Row} from '../types.ts';
 
-/** Revisions that Helm keeps by default (`--history-max`, both majors). A rollback of ours keeps all, so a few more mean nothing. */
+/** The default `--history-max` of Helm 3 and 4. helm-triage rolls back without pruning, so a few more are normal. */
 const byDefault = 10;
 
-/** Twice as many as Helm keeps: nobody prunes them. */
+/** Twice Helm's default, which suggests that the history is never pruned. */
 const many = 20;
 
-/** Bytes of all records together from which on each list of them is slow, however few they are. */
+/** The total size at which listing the records becomes slow, however few there are. */
 const heavy = 8 * 1024 * 1024;
 
-/** So many that completed must be left by what is pruned. */
+/** Pruning is recommended only if this many successful revisions remain. */
 const kept = 3;
 
 const judge = (facts: Facts): Finding | null => {
@@ -38,16 +38,16 @@ const judge = (facts: Facts): Finding | null => {
 		row: 'huge-ledger',
 		severity: isHuge ? 'warning' : 'info',
 		confidence: revisions.length > many || total >= heavy ? 'certain' : 'likely',
-		title: `This release keeps ${counted(revisions.length, 'revision')}${sizes.length === 0 ? '' : ` of ${bytes(total)} together`}.`,
-		meaning: 'Helm reads all of them at every step. Nothing is broken; lists, upgrades and rollbacks get slower, and run out of time in the end.',
+		title: `This release has ${counted(revisions.length, 'revision')}${sizes.length === 0 ? '' : ` totaling ${bytes(total)}`}.`,
+		meaning: 'Helm reads every revision for each command. Nothing is broken, but list, upgrade and rollback slow down and eventually time out.',
 		evidence: [
-			inRecord(null, `${thousands(revisions.length)} records; Helm keeps ${byDefault} unless it is told otherwise`),
-			...(sizes.length < revisions.length ? [] : [inRecord(null, `${bytes(total)} of payload in all`)]),
-			inRecord(oldest, `the oldest, created ${oldest.created ?? 'at an unknown time'}`),
-			...(biggest === undefined ? [] : [inRecord(biggest.revision, `the biggest, ${bytes(biggest.size)}`)]),
+			inRecord(null, `${thousands(revisions.length)} records; Helm keeps ${byDefault} by default`),
+			...(sizes.length < revisions.length ? [] : [inRecord(null, `total payload: ${bytes(total)}`)]),
+			inRecord(oldest, `oldest record, created ${oldest.created ?? 'at an unknown time'}`),
+			...(biggest === undefined ? [] : [inRecord(biggest.revision, `largest record, ${bytes(biggest.size)}`)]),
 			...(said === null ? [] : [seenAt(`the log says: ${said.text.split('\n')[0]!}`, lineOf(facts, said))]),
 			deployedNow(deployedRevision(history)),
-			notSeen('other releases of this namespace, and records that other drivers keep', 'not read'),
+			notSeen('other releases in this namespace, and records in other storage drivers', 'not read'),
 		],
 		options: [...prune.offers(facts).map(({title, effect, risk}) => repairOption(facts, {
 			fix: 'prune',
@@ -57,31 +57,30 @@ const judge = (facts: Facts): Finding | null => {
 			revision: null,
 			risk,
 		})), {
-			...upgradeOption(`Helm deletes the oldest records before it writes the new one, whatever their status, down to ${byDefault}; the deployed one stays.`),
+			...upgradeOption(`Helm prunes the oldest records, whatever their status, until ${byDefault} remain. The deployed revision is kept.`),
 			title: 'Limit the history at the next upgrade',
-			needs: `copies of the records first, if anybody may want to go back that far; then the chart and the values, which only you have: helm upgrade with --history-max=${byDefault}`,
+			needs: `a backup of any old revisions you may need; then your chart and values: run helm upgrade with --history-max=${byDefault}`,
 		}],
 		recommended: isHuge && isSafe ? (prune.offers(facts).length === 0 ? 'upgrade' : 'repair') : null,
 		avoid: [
-			'Do not delete records in bulk by the label owner=helm: that takes the newest and the deployed ones of every release along.',
-			'Do not set the limit to 1: there is nothing left to go back to.',
-			...(isSafe ? [] : [`Do not prune now: fewer than ${kept} of the newest ${byDefault} revisions completed.`]),
+			'Do not delete records in bulk by the label owner=helm: that includes the latest and deployed revisions of every release.',
+			'Do not set --history-max=1: it leaves nothing to roll back to.',
+			...(isSafe ? [] : [`Do not prune now: fewer than ${kept} of the last ${byDefault} revisions succeeded.`]),
 		],
 	};
 };
 
-/** More revisions, or bytes of them, than anybody prunes. */
 export const hugeLedger: Row = {
 	id: 'huge-ledger',
-	title: 'The history is huge',
+	title: 'Release history too large',
 	severity: 'warning',
 	words: {
-		meaning: 'A release keeps many more revisions than the ten that Helm keeps by default, or very large ones. --history-max=0 keeps all; so do some tools that install for others.',
-		impact: 'Every command of Helm reads all records of a release, and list those of the namespace. They get slow and end in "unable to return a response in the time allotted", and the store of the cluster fills.',
-		evidence: 'Count and bytes of the records, the oldest, the biggest; whether enough of the newest completed.',
-		safe: 'Take the oldest away after a backup, by a repair of the records, and limit the history at the next upgrade with --history-max: Helm prunes the oldest first. Keep at least three that completed, never take the newest, the deployed one, or what a rollback is to go to.',
-		dangerous: 'Deleting in bulk by label. Setting the limit to 1.',
-		sources: ['helm/helm issues 8008, 11875 and 7997', 'derailed/k9s issue 1618', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The release has far more than Helm\'s default of ten revisions, or very large ones. --history-max=0 keeps every revision, as do some deployment tools.',
+		impact: 'Every Helm command reads all records of the release, and helm list reads all in the namespace. Commands slow down and fail with "unable to return a response in the time allotted", and etcd fills up.',
+		evidence: 'Check the number and size of the records, the oldest and the largest, and how many recent revisions succeeded.',
+		safe: 'Back up and prune the oldest records with helm-triage repair, and set --history-max on the next upgrade. Keep at least three successful revisions. Never delete the latest revision, the deployed one or a rollback target.',
+		dangerous: 'Deleting records in bulk by label. Setting --history-max=1.',
+		sources: ['helm/helm issues 8008, 11875 and 7997', 'derailed/k9s issue 1618', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -15,28 +15,27 @@ const judge = ({history}: Facts): Finding | null => {
 		row: 'image-changed-alone',
 		severity: 'info',
 		confidence: 'certain',
-		title: `Only images changed between ${before.revision.revision} and ${after.revision.revision}.`,
-		meaning: 'What went wrong came with the image, not with the chart or other values.',
+		title: `Only images changed between revisions ${before.revision.revision} and ${after.revision.revision}.`,
+		meaning: 'The rest of the manifest is unchanged, so check the new image.',
 		evidence:
-			changesBetween(before.release, after.release).changed.map(({address}) => inRecord(after.revision, `${address}: another image than in ${before.revision.revision}, everything else is the same`)),
+			changesBetween(before.release, after.release).changed.map(({address}) => inRecord(after.revision, `${address}: only the image changed since revision ${before.revision.revision}`)),
 		options: [],
 		recommended: null,
-		avoid: ['Do not look for the cause in chart or values before the image was looked at.'],
+		avoid: ['Do not debug the chart or values before you have checked the image.'],
 	};
 };
 
-/** The newest upgrade differs from the last good one in images alone. */
 export const imageChangedAlone: Row = {
 	id: 'image-changed-alone',
 	title: 'Only images changed',
 	severity: 'info',
 	words: {
-		meaning: 'The newest manifest differs from the last good one in images and nothing else. It explains another finding and is none by itself.',
-		impact: 'Where the upgrade did not end well, the fault is in the image: it cannot be pulled, does not start, or behaves otherwise.',
-		evidence: 'Both manifests field by field; the pods\' reasons.',
-		safe: 'Look at the pull and the start of the new image first. An upgrade with the image of before, or a rollback, changes only that back.',
-		dangerous: 'Looking for the cause in the chart or in the values, which are the same.',
-		sources: ['tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The latest manifest differs from the last successful one only in its images. This is context for another finding, not a problem by itself.',
+		impact: 'If the upgrade failed, the likely cause is the image: it cannot be pulled, does not start or behaves differently.',
+		evidence: 'Diff the two manifests and check the pod statuses.',
+		safe: 'First check that the new image can be pulled and starts. To revert only the image, roll back or upgrade with the previous image.',
+		dangerous: 'Debugging the chart or other values, which did not change.',
+		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

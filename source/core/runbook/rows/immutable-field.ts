@@ -8,33 +8,32 @@ const judge = (facts: Facts): Finding | null => {
 	}
 
 	const what = whatFailed(refusal);
-	const object = shortName(refusal.said.object, 'an object');
+	const object = shortName(refusal.said.object, 'a resource');
 	return refusalFinding(facts, refusal, {
-		title: `${what} failed: a field of ${object} cannot be changed.`,
-		meaning: 'The API takes this field once and for good. Trying again ends the same way; other objects of that try may have been changed.',
-		needs: 'the old value of the field in the chart or the values, as the live object has it',
-		effect: 'With the old value the field is left alone, and everything else is applied.',
-		unseen: 'the live value of the field, and what would stop if the object were made anew',
+		title: `${what} failed: a field of ${object} is immutable.`,
+		meaning: 'The field cannot be changed after creation, so a retry fails the same way. Other resources may have been updated.',
+		needs: 'the field set back to its live value in the chart or values',
+		effect: 'Leaves the immutable field unchanged and applies everything else.',
+		unseen: 'the live value of the field, and the impact of recreating the resource',
 		avoid: [
-			'Do not force replacement: for most kinds it is refused too, and where it works the object is deleted first.',
-			'Do not delete claims to get past this: what they hold goes with them.',
-			'Do not delete the object before you know what stops: an old ReplicaSet\'s pods go on serving under a new selector, rights are gone meanwhile.',
+			'Do not force replacement: most kinds reject that too, and where it works the resource is deleted first.',
+			'Do not delete PVCs to work around this: their data would be lost.',
+			'Do not delete the resource until you know the impact: old ReplicaSet pods keep serving after a selector change, and a deleted binding revokes permissions.',
 		],
 	});
 };
 
-/** A field that the API lets nobody change stood in the way. */
 export const immutableField: Row = {
 	id: 'immutable-field',
-	title: 'A field cannot be changed',
+	title: 'Immutable field changed',
 	severity: 'warning',
 	words: {
-		meaning: 'The newest operation wanted another value for a field that the API server sets once: a selector, a claim template, the template of a Job, the role of a binding, the class of a claim.',
-		impact: 'The operation failed. Refused changes do not stop the others, so the rest may have been applied; what it dropped is not deleted.',
-		evidence: 'The description names object and field; the live value; what depends on the object.',
-		safe: 'Put the old value back into the chart or the values and upgrade. Make the object anew only when it is known what stays and what stops: a StatefulSet with its pods orphaned, a Job that has ended.',
-		dangerous: 'Forcing replacement of everything. Deleting claims.',
-		sources: ['helm/helm issues 5006, 7082, 7725, 6378 and 11359', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The latest operation tried to change an immutable field, such as a selector, volumeClaimTemplates, a Job template, a roleRef or a PVC\'s storage class.',
+		impact: 'The operation failed. Helm continues after a rejected update, so other resources may have been applied. Resources removed from the chart were not deleted.',
+		evidence: 'The revision description names the resource and field. Check the live value and what depends on the resource.',
+		safe: 'Restore the old value in the chart or values, then upgrade. Recreate the resource only if you know the impact, as with a finished Job or a StatefulSet whose pods you orphan.',
+		dangerous: 'Forcing replacement of all resources. Deleting PVCs.',
+		sources: ['helm/helm issues 5006, 7082, 7725, 6378 and 11359', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -10,16 +10,22 @@ import type {Facts, Finding, Option, Row} from '../types.ts';
 
 const codes: ReadonlySet<AnomalyCode> = new Set(['label-mismatch', 'several-deployed']);
 
-/** A rollback to what is deployed already: its success supersedes every deployed record before it makes its own (tried on both majors). */
+/**
+ * Offers a rollback to the deployed revision itself. A successful rollback supersedes every deployed revision (verified
+ * on Helm 3 and 4).
+ */
 const again = (facts: Facts): readonly Option[] => {
 	const deployed = deployedRevision(facts.history);
 	const to = deployed?.completed === true && deployed === lastRevision(facts.history) ? deployed.revision : null;
 	return to === null
 		? []
-		: [rollbackOption(facts, {to, risk: 'medium', warning: 'In the end it alone is deployed. It puts live back to that revision, so look first which of them runs.'})];
+		: [rollbackOption(facts, {to, risk: 'medium', warning: 'Only the new revision stays deployed. This also resets live resources, so first check which revision is running.'})];
 };
 
-/** Whether live is the newest revision, ready and whole, and the contradiction is about it: then it is known what the records should say. Without that nothing is. */
+/**
+ * Whether every anomaly involves the latest revision and that revision is fully applied and ready. Only then is the
+ * correct status known.
+ */
 const isWhole = (facts: Facts, found: readonly Anomaly[]): boolean => {
 	const last = lastRevision(facts.history);
 	return last?.revision !== null && last?.revision !== undefined && last.status === 'deployed' && found.every(({revisions}) => revisions.includes(last.revision!)) && scoreOf(facts, last.revision)?.whole === 'yes';
@@ -40,11 +46,11 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'warning',
 		confidence: 'certain',
 		title: several === undefined
-			? `${found.length === 1 ? 'A record contradicts itself' : `${found.length} records contradict themselves`}: labels and body disagree.`
-			: `${several.revisions.length} revisions say deployed at once: ${[...several.revisions].toSorted((a, b) => a - b).join(', ')}.`,
+			? `Labels and body disagree in ${found.length === 1 ? 'a release record' : `${found.length} release records`}.`
+			: `${several.revisions.length} revisions are marked deployed: ${[...several.revisions].toSorted((a, b) => a - b).join(', ')}.`,
 		meaning: several === undefined
-			? 'Helm looks for records by label and then believes the body, so each of the two has half the effect.'
-			: 'Upgrades work, but supersede the highest alone: the others stay deployed for good.',
+			? 'Helm finds records by label but reads their status from the body, so it behaves inconsistently.'
+			: 'Upgrades work, but supersede only the highest revision. The others stay marked deployed.',
 		evidence: [
 			...found.map(anomaly => ofAnomaly(anomaly)),
 			lastOne(last),
@@ -56,38 +62,37 @@ const judge = (facts: Facts): Finding | null => {
 		options: several === undefined
 			? labels.offers(facts).map(({needs}) => repairOption(facts, {
 				fix: 'labels',
-				title: 'Bring label and body together',
-				effect: 'Body, label and name of the record say the same.',
+				title: 'Make labels and body match',
+				effect: 'Makes the record\'s body, labels and name consistent.',
 				revision: null,
 				needs: needs === null ? null : `${needs}; helm-triage repair --fix=labels shows both`,
 			}))
 			: [...severalDeployed.offers(facts).map(({title, needs}) => repairOption(facts, {
 				fix: 'deployed',
 				title,
-				effect: 'One revision stays deployed, the others become superseded, body and label. Nothing live changes.',
+				effect: 'Keeps one revision deployed and marks the others superseded. Live resources do not change.',
 				revision: null,
 				needs,
 			})), ...again(facts)],
 		recommended: isLive ? 'repair' : null,
 		avoid: [
-			'Do not edit labels by hand: that changes the base of the next upgrade, and nothing that you can see.',
-			'Do not delete one of the records before it is known which of them is live.',
+			'Do not edit labels manually: it silently changes the base revision of the next upgrade.',
+			'Do not delete a record until you know which revision is running.',
 		],
 	};
 };
 
-/** Labels against bodies, or several deployed revisions. */
 export const ledgerMismatch: Row = {
 	id: 'ledger-mismatch',
-	title: 'Records contradict each other',
+	title: 'Inconsistent release records',
 	severity: 'warning',
 	words: {
-		meaning: 'A record says one thing in its labels and another in its body, or more than one revision is deployed. Two clients at once leave the second; hands, scripts and copies leave the first.',
-		impact: 'Helm finds records by label and then believes the body: the lock comes from the body, the deployed revision from the label. An upgrade supersedes the highest deployed one alone.',
-		evidence: 'Name, label and body of each record side by side; who wrote it last; which revision live resembles most.',
-		safe: 'Repair body and label together, with a backup, and keep deployed what is live. While it is not known what is live, leave it: upgrades work on.',
-		dangerous: 'Editing the label alone. Deleting the record that live equals.',
-		sources: ['helm/helm issues 11705, 2941, 7274 and 5595', 'pkg/storage/storage.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'A record\'s labels disagree with its body, usually after a manual edit, a script or a copy. Or several revisions are marked deployed, usually after two Helm clients ran at once.',
+		impact: 'Helm reads the lock from the record body but finds the deployed revision by label. An upgrade supersedes only the highest deployed revision.',
+		evidence: 'Compare the name, labels and body of each record. Check who last modified it and which revision best matches the live resources.',
+		safe: 'Back up the records, then repair body and labels together so that the running revision stays deployed. If you do not know which one is running, leave them: upgrades still work.',
+		dangerous: 'Editing only the label. Deleting the record of the running revision.',
+		sources: ['helm/helm issues 11705, 2941, 7274 and 5595', 'pkg/storage/storage.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

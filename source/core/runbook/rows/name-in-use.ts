@@ -8,18 +8,20 @@ import {upgradeOption} from '../options.ts';
 import {refusalEvidence, refusalOf} from '../refusal.ts';
 import type {Facts, Finding, Row} from '../types.ts';
 
-/** With this many records `upgrade --install` may take an older one for the last: Kubernetes lists them by name (seen on both majors). */
+/**
+ * From this revision on, `upgrade --install` may mistake an older record for the latest, because Kubernetes lists
+ * records by name (verified on Helm 3 and 4).
+ */
 const misjudged = 10;
 
-/** What the newest record makes of a plain install, and of an upgrade that installs. */
 const holds = (last: Revision): string => {
 	if (isPending(last.status)) {
-		return 'An operation on it has no end: that comes first.';
+		return 'Resolve the pending operation first.';
 	}
 
 	return last.status === 'uninstalled' || last.status === 'uninstalling'
-		? 'It was uninstalled with its history kept, or half way: the name stays in use.'
-		: 'A release of this name is there. It is upgraded, not installed again.';
+		? 'The release was uninstalled with --keep-history, or only partly, so the name is still in use.'
+		: 'Upgrade the existing release instead.';
 };
 
 const judge = (facts: Facts): Finding | null => {
@@ -36,46 +38,45 @@ const judge = (facts: Facts): Finding | null => {
 		row: 'name-in-use',
 		severity: 'warning',
 		confidence: last === null ? 'cannot-tell' : 'certain',
-		title: last === null ? 'Helm says that the name is in use, and no record here holds it.' : `The name is in use: ${last.revision} is ${last.status ?? 'without a status'}.`,
+		title: last === null ? 'Helm reported that the name is in use, but no such release exists here.' : `The release name is in use: revision ${last.revision} ${last.status === null ? 'has no status' : `is ${last.status}`}.`,
 		meaning: last === null
-			? 'The install was in another namespace or cluster, or the release has gone since.'
-			: `Helm installs under no name that any record of the namespace has. ${holds(last)}`,
+			? 'The install ran in another namespace or cluster, or the release has since been removed.'
+			: `helm install rejects a name that has any release record in the namespace. ${holds(last)}`,
 		evidence: [
 			...refusalEvidence(facts, refusal).filter(({where}) => where === refusal.where),
 			...(last === null
 				? elsewhereEvidence(facts)
-				: [statusFor(last, facts), inRecord(last, described(last)), inRecord(null, `${counted(readByHelm(history).length, 'record')} of this name in all`), deployedNow(deployedRevision(history))]),
-			notSeen('live objects of an earlier install', 'not read'),
+				: [statusFor(last, facts), inRecord(last, described(last)), inRecord(null, `${counted(readByHelm(history).length, 'record')} with this release name`), deployedNow(deployedRevision(history))]),
+			notSeen('live resources from an earlier install', 'not read'),
 		],
 		options: last === null
 			? []
 			: [{
 				...upgradeOption(many
-					? 'Helm may take an older record for the last with ten or more revisions, and refuse; a rollback to the last that ran then brings it back.'
-					: `What is there is upgraded to the chart${last.status === 'uninstalled' ? ', created anew, and the numbers go on' : ''}.`, 'helm upgrade --install'),
-				...(busy && {needs: 'the operation that has no end settled first, as its own finding says; then the chart and the values, which only you have'}),
+					? 'With ten or more revisions, Helm may mistake an older record for the latest and fail. If so, roll back to the last working revision.'
+					: `${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`, 'helm upgrade --install'),
+				...(busy && {needs: 'the unfinished operation resolved first (see its finding); then your chart and values'}),
 			}],
 		recommended: busy || many ? null : 'upgrade',
 		avoid: [
-			'Do not delete the records to free the name while its objects live: the next install meets them as somebody else\'s.',
-			'Do not install under a second name: it collides over the same objects.',
-			'Do not uninstall to install again: claims of the chart go with their data. In Terraform, import the release instead.',
+			'Do not delete the records to free the name while the resources exist: the next install may conflict with them.',
+			'Do not install under another name: both releases would claim the same resources.',
+			'Do not uninstall to reinstall: the chart\'s PVCs and their data would be deleted. In Terraform, import the release instead.',
 		],
 	};
 };
 
-/** An install was refused because records of the name exist. */
 export const nameInUse: Row = {
 	id: 'name-in-use',
-	title: 'The name is in use',
+	title: 'Release name in use',
 	severity: 'warning',
 	words: {
-		meaning: 'helm install was refused: a record of this name exists in the namespace. Any record counts, a failed, pending or uninstalled one too. Only a log tells of it, since nothing is written.',
-		impact: 'Nothing was changed. Pipelines that install instead of upgrading end like that at every run.',
-		evidence: 'All records of the name in the namespace with their status and age (helm list hides some on Helm 3); objects of an earlier install.',
-		safe: 'Look at the newest record. Pending: that lock comes first. Deployed or failed: upgrade --install. Uninstalled with its history kept: upgrade --install, which goes on with the numbers. Terraform: import the release.',
-		dangerous: 'Deleting records while objects live. Installing under a second name.',
-		sources: ['k3s-io/helm-controller issue 90', 'helm/helm issue 30487', 'pkg/action/install.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'helm install failed because the namespace has a release record with this name. Failed, pending and uninstalled records count too. Helm stores nothing, so the error appears only in logs.',
+		impact: 'Nothing was changed. A pipeline that runs install instead of upgrade fails on every run.',
+		evidence: 'Check the status and age of all records with this name (helm list hides some on Helm 3), and look for resources from an earlier install.',
+		safe: 'Check the latest revision. If it is pending, clear the lock first. If it is deployed, failed or uninstalled, run helm upgrade --install, which continues the revision numbers. In Terraform, import the release.',
+		dangerous: 'Deleting records while the resources exist. Installing under another name.',
+		sources: ['k3s-io/helm-controller issue 90', 'helm/helm issue 30487', 'pkg/action/install.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -10,7 +10,10 @@ import {recommendRevision} from '../recommend.ts';
 import type {Facts, Finding, OptionId, Row} from '../types.ts';
 import {isPartialHistory} from '../unknown.ts';
 
-/** Whether Helm takes the last record for the base of an upgrade although none is deployed (`pkg/action/upgrade.go` of both majors). */
+/**
+ * Whether Helm can upgrade from a revision with this status when none is deployed (`pkg/action/upgrade.go`, Helm 3 and
+ * 4).
+ */
 const canBeBase = (status: string | null): boolean => status === 'failed' || status === 'superseded';
 
 const judge = (facts: Facts): Finding | null => {
@@ -41,8 +44,8 @@ const judge = (facts: Facts): Finding | null => {
 	const {revision: to, why} = recommendRevision(history, facts.apis);
 	const base = canBeBase(last.status);
 	const rollback = to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `${capital(why)}.`})];
-	const upgrade = base ? [upgradeOption(`Helm takes ${last.revision} as the base. What a failed revision created and the chart does not name stays.`)] : [];
-	// A newest record that is gone may still be what runs: going back below it would take it away.
+	const upgrade = base ? [upgradeOption(`Helm upgrades from revision ${last.revision}. Resources that a failed revision created remain if they are not in the chart.`)] : [];
+	// A newer revision whose record is missing may still be running, and a rollback would revert it.
 	const isCut = last.status === 'superseded' && last.completed === true && scoreOf(facts, last.revision)?.whole !== 'yes';
 	const best: OptionId | null = to === null || isCut ? (base ? 'upgrade' : null) : 'rollback';
 	return {
@@ -50,39 +53,38 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'critical',
 		confidence: 'certain',
 		title: readByHelm(history).length === 1
-			? `The only revision, ${last.revision}, ${last.status === 'failed' && last.revision === 1 ? 'failed: nothing was ever deployed' : `is ${last.status}`}.`
-			: `No revision is deployed; the newest, ${last.revision}, is ${last.status ?? 'without a status'}.`,
-		meaning: base ? `An upgrade still works: Helm takes ${last.revision} as its base.` : 'Helm refuses an upgrade with "has no deployed releases".',
+			? `Revision ${last.revision}, the only revision, ${last.status === 'failed' && last.revision === 1 ? 'failed: nothing was ever deployed' : `is ${last.status}`}.`
+			: `No revision is deployed; the latest, revision ${last.revision}, ${last.status === null ? 'has no status' : `is ${last.status}`}.`,
+		meaning: base ? `An upgrade still works: Helm starts from revision ${last.revision}.` : 'Upgrades fail with "has no deployed releases".',
 		evidence: [
-			inRecord(null, 'no record is labelled deployed'),
+			inRecord(null, 'no revision is labeled deployed'),
 			inRecord(last, `${last.status ?? 'no status'}: ${described(last)}`),
 			...history.anomalies.filter(({code}) => code === 'none-deployed').map(anomaly => ofAnomaly(anomaly)),
 			...writtenBy(last),
-			notSeen('the same name in other namespaces and as other kinds of records', 'not read'),
+			notSeen('releases of the same name in other namespaces and storage drivers', 'not read'),
 			...scoreEvidence(facts),
 			...(facts.drift.known ? [] : [notSeen('which revision is live', 'not read')]),
 		],
 		options: best === 'upgrade' ? [...upgrade, ...rollback] : [...rollback, ...upgrade],
 		recommended: best,
 		avoid: [
-			'Do not uninstall to tidy up: it deletes what still serves.',
-			'Do not change a label to deployed by hand: the body keeps what it says.',
+			'Do not uninstall to clean up: it deletes resources that are still serving.',
+			'Do not set the status label to deployed manually: the record body keeps the old status.',
 		],
 	};
 };
 
-/** Helm finds no deployed revision. */
 export const noDeployedRelease: Row = {
 	id: 'no-deployed-release',
 	title: 'No deployed release',
 	severity: 'critical',
 	words: {
-		meaning: 'No record of the release is labelled deployed. A first install that failed leaves that, a rollback whose apply failed (it makes the last record superseded first), an uninstall, and records that were edited or deleted.',
-		impact: 'Where the last record is failed or superseded an upgrade works and takes it as its base. Otherwise it ends with "has no deployed releases". A wrong namespace, context or storage driver gives the same text.',
-		evidence: 'Status by label and by body of every revision; the same name in other namespaces and drivers; which revision live resembles most.',
-		safe: 'Look for the same name elsewhere first. Then roll back to the newest revision that completed, or upgrade with the chart and the values.',
-		dangerous: 'Uninstalling in production to clean up. Changing a label by hand. upgrade --install while the release lives in another namespace: it is installed twice.',
-		sources: ['helm/helm issues 5595, 3208, 7914, 9548 and 11553', 'pkg/action/upgrade.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'No revision is labeled deployed. This follows a failed first install, a rollback that failed to apply (it supersedes the latest revision first), an uninstall, or edited or deleted records.',
+		impact: 'If the latest revision is failed or superseded, an upgrade works and starts from it. Otherwise it fails with "has no deployed releases". A wrong namespace, context or storage driver gives the same error.',
+		evidence: 'Check each revision\'s status in both label and body, look for the release in other namespaces and drivers, and see which revision best matches the live resources.',
+		safe: 'First check whether the release exists elsewhere. Then roll back to the last successful revision, or upgrade with your chart and values.',
+		dangerous: 'Uninstalling in production to clean up. Editing a label manually. Running upgrade --install when the release is in another namespace, which installs a duplicate.',
+		sources: ['helm/helm issues 5595, 3208, 7914, 9548 and 11553', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

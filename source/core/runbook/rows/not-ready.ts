@@ -9,16 +9,16 @@ import {rollbackOption, upgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
 import type {Facts, Finding, Row} from '../types.ts';
 
-/** Seconds that a rollout may take before it counts as stuck: the progress deadline of a Deployment, by default. */
+/** A rollout counts as stuck after a Deployment's default `progressDeadlineSeconds`. */
 const rollout = 600;
 
-/** Whether somebody changed the object itself: then that is the finding. */
+/** Drifted resources are reported by the `drift` rule instead. */
 const isEdited = (address: string, {drift}: Facts): boolean => drift.known && drift.value.report.objects.some(object => object.address === address && object.state !== 'equal');
 
-/** An object that is being deleted stands as it was until its finalizers are gone, its pods too. */
+/** A terminating resource and its pods look unchanged until its finalizers are removed. */
 const isLeaving = (address: string, {drift}: Facts): boolean => drift.known && drift.value.report.objects.some(object => object.address === address && leavingOf(object.live) !== null);
 
-/** A controller that has pods, all of them fine, is between two states: that ends by itself, or its own deadline calls it failed. */
+/** A progressing workload whose pods are all ready will either finish by itself or exceed its own deadline. */
 const isSettling = ({status, pods}: Health): boolean => status === 'progressing' && pods.length > 0 && pods.every(pod => pod.status === 'ready');
 
 const judge = (facts: Facts): Finding | null => {
@@ -33,36 +33,35 @@ const judge = (facts: Facts): Finding | null => {
 	const age = ageOf(millisecondsOf(last.record.object.createdAt), facts.now);
 	const isStuck = objects.some(({health}) => health.status === 'failed') || (age !== null && age >= rollout);
 	const {revision: to} = recommendRevision(history, facts.apis);
-	const many = objects.length === 1 ? `${objectName(worst)} is` : `${objects.length} objects are`;
-	const title = `${last.revision} is deployed, and ${many} not ready.`;
+	const many = objects.length === 1 ? `${objectName(worst)} is` : `${objects.length} resources are`;
+	const title = `Revision ${last.revision} is deployed, but ${many} not ready.`;
 	return {
 		row: 'not-ready',
 		severity: isStuck ? 'warning' : 'info',
 		confidence: 'likely',
-		title: title.length < 100 ? title : `${last.revision} is deployed, and an object is not ready.`,
-		meaning: isStuck ? 'For Helm all is well: the records say nothing of what became of the objects.' : 'The rollout may still be under way.',
-		evidence: [...reasonsNotReady(facts), inRecord(last, 'deployed, as Helm takes it'), ...scoreEvidence(facts)],
+		title: title.length < 100 ? title : `Revision ${last.revision} is deployed, but a resource is not ready.`,
+		meaning: isStuck ? 'Helm reports success because it does not monitor resources after a deploy.' : 'The rollout may still be in progress.',
+		evidence: [...reasonsNotReady(facts), inRecord(last, 'deployed according to Helm'), ...scoreEvidence(facts)],
 		options: [
-			upgradeOption(`Mend the cause that ${objectName(worst)} gives. Where the chart or its values hold it, upgrade with the mended ones.`),
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `It helps only where ${last.revision} brought the cause.`})]),
+			upgradeOption(`Fix the problem that ${objectName(worst)} reports. If it is in the chart or values, upgrade with the fix.`),
+			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `This helps only if revision ${last.revision} caused the problem.`})]),
 		],
 		recommended: isStuck ? 'upgrade' : null,
-		avoid: ['Do not roll back before the reason is read: a cause outside of the release stays.'],
+		avoid: ['Do not roll back until you know the cause: a rollback cannot fix a problem outside the release.'],
 	};
 };
 
-/** The release says deployed, and its objects do not do their work. */
 export const notReadyRow: Row = {
 	id: 'not-ready',
 	title: 'Deployed, but not ready',
 	severity: 'warning',
 	words: {
-		meaning: 'The newest revision is deployed, and objects of it are not ready now. Helm without a wait ends as soon as everything is applied, and looks at nothing afterwards.',
-		impact: 'The release serves nothing, or a part of what it should, while helm list says deployed.',
-		evidence: 'The objects that are not ready, with the reason of their worst pod, its events and its last log lines.',
-		safe: 'Read the pod\'s reason and mend that. Roll back where the newest revision brought the cause, to a revision with another manifest.',
-		dangerous: 'Rolling back for a cause that is not in the release: a node, a quota, a claim, a database.',
-		sources: ['kstatus of the Kubernetes command line tools', 'tried on Helm 3.22.0 and 4.3.1: an upgrade without a wait says deployed'],
+		meaning: 'The latest revision is deployed, but some of its resources are not ready. Without --wait, Helm exits as soon as everything is applied, and it never checks again.',
+		impact: 'The service may be down or degraded while helm list shows deployed.',
+		evidence: 'For each resource that is not ready, check the status, events and recent logs of its least healthy pod.',
+		safe: 'Fix the problem that the pod reports. If the latest revision caused it, roll back to a revision with a different manifest.',
+		dangerous: 'Rolling back for a cause outside the release, such as a node, quota, PVC or database.',
+		sources: ['kstatus in kubernetes-sigs/cli-utils', 'verified on Helm 3.22.0 and 4.3.1: an upgrade without --wait reports deployed'],
 	},
 	judge,
 };

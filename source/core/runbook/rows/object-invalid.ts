@@ -8,32 +8,31 @@ const judge = (facts: Facts): Finding | null => {
 	}
 
 	const what = whatFailed(refusal);
-	const object = shortName(refusal.said.object, 'an object');
+	const object = shortName(refusal.said.object, 'a resource');
 	return refusalFinding(facts, refusal, {
-		title: `${what} failed: the API refuses ${object}.`,
-		meaning: 'What the chart makes of these values is not valid. Trying again without a change ends the same way.',
-		needs: 'the chart or the values mended where the text says',
-		effect: 'The mended objects are applied, and what was not reached before.',
-		unseen: 'the live object',
+		title: `${what} failed: ${object} is invalid.`,
+		meaning: 'The chart renders invalid output with these values. A retry fails the same way until you change them.',
+		needs: 'a fix for the template or value named in the error',
+		effect: 'Applies the corrected resources and any that the failed attempt did not reach.',
+		unseen: 'the live resource',
 		avoid: [
-			'Do not force: what is invalid stays invalid.',
-			'Do not edit the live object by hand instead: the next upgrade fails at the same place.',
+			'Do not force the upgrade: the resource would still be invalid.',
+			'Do not edit the live resource instead: the next upgrade fails the same way.',
 		],
 	});
 };
 
-/** The API server refuses what the chart makes. */
 export const objectInvalid: Row = {
 	id: 'object-invalid',
-	title: 'Template error or invalid object',
+	title: 'Template error or invalid resource',
 	severity: 'warning',
 	words: {
-		meaning: 'A template fails to render, often because a value is missing or misspelled, or the API server rejects an object of the chart: a field that is not known, a value that is not allowed, a key twice, or an output of a post-renderer that is no object.',
-		impact: 'The operation failed. A refused creation stops everything behind it; nothing is deleted.',
-		evidence: 'The description names object and field, mostly with the reason.',
-		safe: 'Mend the chart or the value, render it and look at it, then upgrade.',
-		dangerous: 'Forcing. Editing the live object instead.',
-		sources: ['pkg/kube/client.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'A template fails to render, often because a value is missing or misspelled. Or the API server rejects a resource because of an unknown field, an invalid value, a duplicate key or invalid post-renderer output.',
+		impact: 'The operation failed. Helm stops at a rejected create, and nothing is deleted.',
+		evidence: 'The revision description names the resource and field, usually with the reason.',
+		safe: 'Fix the chart or values, check the output of helm template, then upgrade.',
+		dangerous: 'Forcing the upgrade. Editing the live resource instead.',
+		sources: ['pkg/kube/client.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

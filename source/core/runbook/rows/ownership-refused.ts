@@ -9,7 +9,7 @@ import type {
 	Row,
 } from '../types.ts';
 
-/** Whose the object is, by the marks that Helm's refusal lists (seen on 3.22.0 and 4.3.1). */
+/** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
 type Whose = 'another' | 'nobody' | 'unknown';
 
 const whoseOf = (text: string): Whose => {
@@ -25,68 +25,68 @@ const other = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+
 const adopt = (facts: Facts, object: string, address: string | null): Option => adoptOption(facts, {
 	objects: address === null ? [] : [address],
 	title: `Adopt ${object}`,
-	effect: 'It gets Helm\'s label and its two annotations, and nothing else of it changes; the plan says whose it is, and refuses what a controller made. The next upgrade takes it for the release\'s own and puts the chart\'s content in, and an uninstall deletes it from then on.',
-	needs: address === null ? 'the name of the object, which the text does not say' : null,
+	effect: 'Adds only Helm\'s ownership label and two annotations. The plan shows the current owner and blocks resources created by a controller. Afterward, upgrades overwrite the resource and an uninstall deletes it.',
+	needs: address === null ? 'the name of the resource, which the error does not include' : null,
 });
 
 const meanings: Readonly<Record<Whose, string>> = {
-	another: 'It carries the marks of another release. Taking it would take it from there.',
-	nobody: 'It carries none of Helm\'s marks: a hand, a script or a controller made it.',
-	unknown: 'Helm takes no object that lacks its marks, or carries those of another release.',
+	another: 'The resource has another release\'s ownership metadata. Adopting it would take it from that release.',
+	nobody: 'The resource has no Helm ownership metadata: a user, script or controller created it.',
+	unknown: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
 };
 
-/** The live object that was in the way, where somebody looked. */
+/** Finds the conflicting live resource, if ownership was read. */
 const liveOf = ({ownership}: Facts, address: string | null): OwnedObject | null => ownership.known ? ownership.value.find(object => object.address === address) ?? null : null;
 
 const lists: Readonly<Record<Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'], string>> = {
-	yes: 'which lists it in its newest revision',
-	no: 'which does not list it in its newest revision',
-	'no-release': 'of which there is no record',
-	unknown: 'whose newest record was not read',
+	yes: 'whose latest revision includes it',
+	no: 'whose latest revision does not include it',
+	'no-release': 'which has no release records',
+	unknown: 'whose latest record was not read',
 };
 
 const ownerWords = ({owner}: OwnedObject): string => {
 	switch (owner.kind) {
 		case 'other-release': {
-			return `it carries the marks of ${ownerName(owner)}, ${lists[owner.lists]}`;
+			return `it has ownership metadata for ${ownerName(owner)}, ${lists[owner.lists]}`;
 		}
 
 		case 'controller': {
-			return owner.reference ? `${owner.by} owns it, and writes it` : `${owner.by} manages it`;
+			return owner.reference ? `${owner.by} owns and updates it` : `${owner.by} manages it`;
 		}
 
 		case 'this-release': {
-			return 'it carries the marks of this release by now';
+			return 'it now belongs to this release';
 		}
 
 		case 'nobody': {
-			return 'it carries no marks of Helm, and neither another object nor a tool is named as its owner';
+			return 'it has no Helm ownership metadata, owner reference or managing tool';
 		}
 
 		case 'absent': {
-			return 'it is not there any more';
+			return 'it no longer exists';
 		}
 
 		case 'unknown': {
-			return 'whose it is was not read';
+			return 'its owner was not checked';
 		}
 	}
 };
 
-/** What the live object says beyond the text: a controller's is never adopted. */
+/** Refines the finding with the live resource's owner. Adoption is never offered for a controller's resource. */
 const withLive = (finding: Finding, live: OwnedObject): Finding => {
 	const {owner, address} = live;
 	const evidence = [...finding.evidence.filter(({seen}) => seen), {
-		what: `live now: ${ownerWords(live)}`, where: address, seen: owner.kind !== 'unknown', revision: null,
+		what: `live resource: ${ownerWords(live)}`, where: address, seen: owner.kind !== 'unknown', revision: null,
 	}];
 	const mayAdopt = owner.kind === 'nobody' || owner.kind === 'unknown';
 	return {
 		...finding,
-		meaning: owner.kind === 'controller' ? `${owner.by} made it: a chart that ships it too fights with that one.` : finding.meaning,
+		meaning: owner.kind === 'controller' ? `${owner.by} created the resource and would conflict with a chart that also includes it.` : finding.meaning,
 		evidence,
 		options: finding.options.filter(({id}) => id !== 'adopt' || mayAdopt),
 		recommended: owner.kind === 'this-release' || owner.kind === 'absent' ? 'upgrade' : (finding.recommended === 'adopt' && !mayAdopt ? null : finding.recommended),
-		avoid: owner.kind === 'controller' ? [`Do not adopt it: ${owner.by} writes it, and puts its own content back.`, ...finding.avoid] : finding.avoid,
+		avoid: owner.kind === 'controller' ? [`Do not adopt the resource: ${owner.by} manages it and will revert your changes.`, ...finding.avoid] : finding.avoid,
 	};
 };
 
@@ -97,38 +97,37 @@ const judge = (facts: Facts): Finding | null => {
 	}
 
 	const what = whatFailed(refusal);
-	const object = shortName(refusal.said.object, 'an object');
+	const object = shortName(refusal.said.object, 'a resource');
 	const whose = whoseOf(refusal.said.text);
 	const name = other.exec(refusal.said.text)?.groups?.['name'];
 	const found = refusalFinding(facts, refusal, {
-		title: `${what} failed: ${object} exists and ${whose === 'another' && name !== undefined && name.length < 30 ? `is release ${name}'s` : 'is not this release\'s'}.`,
+		title: `${what} failed: ${object} ${whose === 'another' && name !== undefined && name.length < 30 ? `belongs to release ${name}` : 'exists outside this release'}.`,
 		meaning: meanings[whose],
-		needs: 'who owns the object: nobody (helm-triage adopt, or --take-ownership once), another release (another name, or moved step by step, as helm-triage adopt says), a controller (left out of the chart)',
-		effect: 'Helm then creates or adopts the object and goes on.',
-		unseen: 'the live object with its owners, and whether another release lists it',
+		needs: 'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), rename or move one from another release (helm-triage adopt lists the steps), or omit one that a controller owns',
+		effect: 'Helm creates or adopts the resource and continues.',
+		unseen: 'the owners of the live resource, and whether another release includes it',
 		first: whose === 'nobody' ? [adopt(facts, object, refusal.said.object)] : [],
 		recommended: whose === 'nobody' ? 'adopt' : null,
 		avoid: [
-			'Do not put --take-ownership into a pipeline: it takes from other releases without asking.',
-			'Do not delete and create anew what holds data or serves.',
+			'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
+			'Do not delete and recreate a resource that stores data or serves traffic.',
 		],
 	});
 	const live = liveOf(facts, refusal.said.object);
 	return live === null ? found : withLive(found, live);
 };
 
-/** An object exists and belongs to somebody else. */
 export const ownershipRefused: Row = {
 	id: 'ownership-refused',
-	title: 'An object belongs to somebody else',
+	title: 'Resource ownership conflict',
 	severity: 'warning',
 	words: {
-		meaning: 'An object that the chart makes is there already, without Helm\'s marks or with those of another release.',
-		impact: 'The operation is refused or fails at this object.',
-		evidence: 'The label and the two annotations of the live object; its field managers and owners; whether the other release still lists it.',
-		safe: 'Nobody owns it: adopt it. Another live release owns it: rename, or move it with the keep policy in the old one first. A controller owns it: do not ship it.',
-		dangerous: 'A standing --take-ownership. Deleting a claim, a Service or a custom resource definition to create it anew.',
-		sources: ['helm/helm issues 9125, 2730 and 31333', 'helm/helm pull request 13439', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'A resource in the chart already exists, and its Helm ownership metadata is missing or names another release.',
+		impact: 'Helm rejects the operation or fails at this resource.',
+		evidence: 'Check the live resource\'s managed-by label, meta.helm.sh annotations, field managers and owner references, and whether the other release still includes it.',
+		safe: 'If the resource has no owner, adopt it. If another release owns it, rename it, or set the keep policy in that release and move it. If a controller owns it, omit it from the chart.',
+		dangerous: 'Leaving --take-ownership on permanently. Deleting a PVC, Service or CRD to recreate it.',
+		sources: ['helm/helm issues 9125, 2730 and 31333', 'helm/helm pull request 13439', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -17,16 +17,16 @@ import type {
 import {wayBackFrom} from '../way-back.ts';
 
 type Try = {
-	/** The target, if there is one that a rollback can go to. */
+	/** The target revision, or null if there is no usable one. */
 	readonly to: number | null;
-	/** What stands in the way of going there again; null where nothing does that was seen. */
+	/** Why a retry is likely to fail, or null if no reason was found. */
 	readonly against: string | null;
 };
 
-/** How many rollbacks stand pending with nothing finished above them. */
+/** Counts the pending rollbacks that no later revision has resolved. */
 const triesOf = ({history}: Facts): number => history.revisions.filter(({status, scar}) => status === 'pending-rollback' && scar === null).length;
 
-/** Whether trying the rollback again can end better than it did: not past a hook that stopped it, a kind that is gone, or a cause that stopped it twice. */
+/** A retry is risky if a rollback hook started, an API was removed, or the rollback has already stalled twice. */
 const again = (facts: Facts, pending: Revision): Try => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
 	if (to === null) {
@@ -35,12 +35,12 @@ const again = (facts: Facts, pending: Revision): Try => {
 
 	const hooks = startedHooks(facts.history, pending, ['pre-rollback', 'post-rollback']);
 	if (hooks.length > 0) {
-		return {to, against: `${hookNames(hooks)} ran or may have run${openHooks(hooks).length === 0 ? '' : ', and no end is stored'}: read its log and mend it first, or this ends the same way.`};
+		return {to, against: `${hookNames(hooks)} may have run${openHooks(hooks).length === 0 ? '' : ', with no recorded completion'}: check the logs and fix the hook first, or the rollback will fail again.`};
 	}
 
 	const {risk, warning} = wayBackFrom(facts, pending, to);
 	const tries = triesOf(facts);
-	return risk === 'high' ? {to, against: warning} : {to, against: tries > 1 ? `${tries} rollbacks stand pending: what stopped them is still there.` : null};
+	return risk === 'high' ? {to, against: warning} : {to, against: tries > 1 ? `${tries} rollbacks are pending: the cause has not been fixed.` : null};
 };
 
 const waysOut = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
@@ -53,7 +53,7 @@ const waysOut = (facts: Facts, pending: Revision): {readonly options: readonly O
 			: [rollbackOption(facts, {
 				to,
 				risk: against === null ? 'medium' : 'high',
-				warning: against ?? 'Where an API of one of the two manifests is gone, it stays pending again: the plan looks for that first.',
+				warning: against ?? 'If either manifest uses a removed API, the rollback stays pending again. Preflight checks for that.',
 			})]),
 		markFailedOption(facts, pending.revision, deployed),
 		...completeIfDone(facts, pending, deployed),
@@ -63,19 +63,19 @@ const waysOut = (facts: Facts, pending: Revision): {readonly options: readonly O
 
 const titleOf = (facts: Facts, pending: Revision): string => {
 	const target = rollbackTarget(pending);
-	const what = `The rollback${target === null ? '' : ` to ${target}`}`;
+	const what = `Rollback${target === null ? '' : ` to revision ${target}`}`;
 	const age = facts.clientDead === null ? ageInWords(pending, facts) : null;
 	switch (facts.lock?.verdict) {
 		case 'cannot-tell': {
-			return `${what} was cut off or still runs: these records cannot tell.`;
+			return `${what} is pending: it was interrupted or is still running.`;
 		}
 
 		case 'final-write-lost': {
-			return `${what} went through, but its last write was lost.`;
+			return `${what} finished, but its status is still pending.`;
 		}
 
 		default: {
-			return `${what} did not end${age === null ? '' : `: pending for ${age}`}.`;
+			return `${what} did not finish${age === null ? '' : `: pending for ${age}`}.`;
 		}
 	}
 };
@@ -94,33 +94,32 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'critical',
 		confidence: lockConfidence(lock, facts),
 		title: titleOf(facts, pending),
-		meaning: `Helm refuses every upgrade of ${history.release.name}; a rollback that meets the same cause stays pending again.`,
+		meaning: `Helm rejects every upgrade of ${history.release.name}. Another rollback will also stay pending until the cause is fixed.`,
 		evidence: [
 			...lockEvidence(facts, lock, pending),
-			...(tries > 1 ? [inRecord(null, `${tries} rollbacks stand pending: the cause is still there`)] : []),
+			...(tries > 1 ? [inRecord(null, `${tries} rollbacks are pending: the cause has not been fixed`)] : []),
 		],
 		options,
 		recommended: lock.verdict === 'cannot-tell' ? null : best,
 		avoid: [
-			'Do not repeat the rollback blindly: each try that meets the cause adds one more pending record.',
-			'Do not run helm rollback without a number: it takes the revision before the last, which is the bad one.',
-			'Do not delete the pending records: Helm would not know what was applied.',
+			'Do not retry the rollback before fixing the cause: each attempt adds another pending revision.',
+			'Do not run helm rollback without a revision: it picks the previous one, which you were rolling back from.',
+			'Do not delete the pending records: Helm would lose track of what was applied.',
 		],
 	};
 };
 
-/** A rollback ended in the middle. */
 export const pendingRollback: Row = {
 	id: 'pending-rollback',
-	title: 'A rollback did not end',
+	title: 'Rollback stuck pending',
 	severity: 'critical',
 	words: {
-		meaning: 'Helm writes the record of a rollback before it builds any manifest, and has no way to take it back. It stays pending-rollback when a manifest cannot be built (an API that is gone), when a rollback hook fails, and when the client is stopped: rollback ignores no signal.',
-		impact: 'Upgrades are refused. The release runs what was there before, or a part of the target.',
-		evidence: 'Whether every kind of the newest and of the target manifest is still served; whether a pre- or post-rollback hook failed; how much of the target is live, and whose images run.',
-		safe: 'Remove the cause first, then roll back to the same revision again. Where a hook of it started, or a kind is gone, mark the record failed and upgrade. Where live equals the target, complete the record.',
-		dangerous: 'Repeating the rollback without having removed the cause. A rollback without a number, which goes to the revision before the last. Deleting several Secrets.',
-		sources: ['helm/helm issue 12516', 'kubermatic/kubermatic issue 13301', 'pkg/action/rollback.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'Helm creates the rollback revision before it builds any manifest, and does not clean it up. It stays pending-rollback if a manifest uses a removed API, a rollback hook fails, or the client is stopped (helm rollback does not handle signals).',
+		impact: 'Upgrades are rejected. The cluster runs the previous state or a partly applied target.',
+		evidence: 'Check whether every API in the latest and target manifests is still served, whether a rollback hook failed, how much of the target is applied, and which images are in use.',
+		safe: 'Fix the cause, then roll back to the same revision again. If a hook started or an API was removed, mark the revision failed and upgrade. If the live resources match the target, mark the revision deployed.',
+		dangerous: 'Retrying without fixing the cause. Running helm rollback without a revision, which picks the previous one. Deleting several release Secrets.',
+		sources: ['helm/helm issue 12516', 'kubermatic/kubermatic issue 13301', 'pkg/action/rollback.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

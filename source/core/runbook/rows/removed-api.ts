@@ -1,6 +1,6 @@
 import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {joinAnd, listNumbers, revisionsInWords} from '../../ledger/words.ts';
+import {joinAnd, revisionsInWords} from '../../ledger/words.ts';
 import {groupOf} from '../../manifest/address.ts';
 import {wasTakenAway} from '../../manifest/successors.ts';
 import {described, inRecord, seenAt, statusFor} from '../evidence.ts';
@@ -12,46 +12,45 @@ import {recommendRevision} from '../recommend.ts';
 import {rollbackTarget} from '../rollback-target.ts';
 import type {Evidence, Facts, Finding, Option, Row} from '../types.ts';
 
-/** The most kinds that are told one by one. */
 const most = 4;
 
-const kindName = ({kind, apiVersion}: Pick<GoneApi, 'kind' | 'apiVersion'>): string => `${kind} of ${apiVersion}`;
+const kindName = ({kind, apiVersion}: Pick<GoneApi, 'kind' | 'apiVersion'>): string => `${apiVersion} ${kind}`;
 
 const liveWords = ({live, objects, successor}: GoneApi): string => {
 	if (successor === null) {
-		return 'and nothing is known to take its place';
+		return 'it has no known replacement';
 	}
 
-	const there = live === null ? 'whether its objects are there was not read' : (live === objects.length ? 'its objects are all there' : `${live} of ${objects.length} of its objects are there`);
-	return `${successor.apiVersion} takes its place${objects.length === 0 ? '' : `, where ${there}`}`;
+	const there = live === null ? 'its resources were not checked' : (live === objects.length ? 'all its resources exist' : `${live} of its ${objects.length} resources exist`);
+	return `it is replaced by ${successor.apiVersion}${objects.length === 0 ? '' : `, where ${there}`}`;
 };
 
 const ofApi = (gone: GoneApi): readonly Evidence[] => [
-	seenAt(`the API server serves ${kindName(gone)} no more; ${liveWords(gone)}`, 'discovery, asked now'),
+	seenAt(`the cluster no longer serves ${kindName(gone)}; ${liveWords(gone)}`, 'API discovery'),
 	{
-		what: `${revisionsInWords(gone.revisions)} ${gone.revisions.length === 1 ? 'names' : 'name'} it${gone.objects.length === 0 ? '' : `: ${joinAnd(gone.objects.slice(0, 3))}${gone.objects.length > 3 ? ` and ${gone.objects.length - 3} more` : ''}`}`,
+		what: `used by ${revisionsInWords(gone.revisions)}${gone.objects.length === 0 ? '' : `: ${joinAnd(gone.objects.slice(0, 3))}${gone.objects.length > 3 ? ` and ${gone.objects.length - 3} more` : ''}`}`,
 		where: `record ${gone.revisions[0]}`,
 		seen: true,
 		revision: gone.revisions[0] ?? null,
 	},
 ];
 
-/** What becomes of the stored text of a kind, in so many words. */
+/** Describes how the repair rewrites stored documents that use a removed API. */
 const mapping = (gone: GoneApi): string => gone.successor === null
-	? `documents of ${kindName(gone)} are taken out${wasTakenAway(gone) ? ', since Kubernetes has nothing in its place' : ', unless its definition is installed again before'}`
-	: `every ${gone.kind} of ${gone.apiVersion} becomes one of ${gone.successor.apiVersion}, with the fields that this version wants`;
+	? `${kindName(gone)} documents are removed${wasTakenAway(gone) ? ', because Kubernetes has no replacement' : ', unless you reinstall the CRD first'}`
+	: `every ${gone.apiVersion} ${gone.kind} is converted to ${gone.successor.apiVersion}, with the fields that version requires`;
 
 const repair = (facts: Facts, gone: readonly GoneApi[], records: readonly number[]): Option => repairOption(facts, {
 	fix: 'apis',
 	more: isMappedAnew(facts, records) ? [] : ['--in-place'],
-	title: `Map the API in ${records.length === 1 ? `record ${records[0]}` : `records ${listNumbers(records)}`}`,
-	effect: `Helm can build the stored manifest again: in it, and in the hooks, ${gone.map(each => mapping(each)).join('; ')}. Nothing live changes.`,
+	title: `Migrate the API in ${revisionsInWords(records)}`,
+	effect: `Rewrites the stored manifest and hooks so that Helm can build them: ${gone.map(each => mapping(each)).join('; ')}. Live resources do not change.`,
 	revision: records[0] ?? null,
 });
 
 const next = (gone: readonly GoneApi[]): Option => ({
-	...upgradeOption('The next revision stores what the API server serves.'),
-	needs: `the chart and the values, which only you have, with ${joinAnd(gone.map(each => each.successor === null ? `no ${each.kind}` : `${each.kind} in ${each.successor.apiVersion}`))}`,
+	...upgradeOption('The next revision uses only APIs that the cluster serves.'),
+	needs: `your chart and values, with ${joinAnd(gone.map(each => each.successor === null ? `no ${each.kind}` : `${each.kind} in ${each.successor.apiVersion}`))}`,
 });
 
 const definitions = (gone: readonly GoneApi[]): readonly Option[] => {
@@ -60,12 +59,12 @@ const definitions = (gone: readonly GoneApi[]): readonly Option[] => {
 		? []
 		: [{
 			id: 'wait',
-			title: 'Install the definition again',
+			title: 'Reinstall the CRD',
 			risk: 'medium',
 			command: null,
-			needs: `the custom resource definition that serves ${joinAnd(absent.map(each => kindName(each)))}, from the chart or the operator that it belongs to`,
-			effect: 'Helm can build the stored manifest again. Objects that went with the definition do not come back by that.',
-			undo: 'The definition is deleted again, with all objects of the kind.',
+			needs: `the CRD for ${joinAnd(absent.map(each => kindName(each)))}, from its chart or operator`,
+			effect: 'Helm can build the stored manifest again. Resources that were deleted with the CRD are not restored.',
+			undo: 'Delete the CRD, which also deletes all resources of that kind.',
 			revision: null,
 		}];
 };
@@ -78,16 +77,16 @@ const unanswered = (facts: Facts, last: Revision): Finding | null => {
 			row: 'removed-api',
 			severity: 'info',
 			confidence: 'cannot-tell',
-			title: `Whether ${joinAnd(silent)} is still served cannot be told: its API group does not answer.`,
-			meaning: 'Helm asks the API server what it serves before every write. As long as the group is silent an upgrade or a rollback can fail on it.',
-			evidence: [inRecord(last, `stored: objects of ${joinAnd(silent)}`), seenAt('the group is registered and does not answer', 'discovery, asked now')],
+			title: `Cannot determine whether ${joinAnd(silent)} is served: its API group is unavailable.`,
+			meaning: 'Helm runs API discovery before every write. Upgrades and rollbacks may fail while the group is unavailable.',
+			evidence: [inRecord(last, `the manifest uses ${joinAnd(silent)}`), seenAt('the API group is registered but does not respond', 'API discovery')],
 			options: [],
 			recommended: null,
-			avoid: ['Do not roll back before it answers: kubectl get apiservices names the server behind it, and its pods say why.'],
+			avoid: ['Do not roll back until the API group responds: find its server with kubectl get apiservices and check its pods.'],
 		};
 };
 
-/** A revision that a rollback would go to by the records alone, and cannot. */
+/** Warns if the revision that would otherwise be the rollback target uses a removed API. */
 const foreseen = (facts: Facts, last: Revision): Finding | null => {
 	const {revision: to} = recommendRevision(facts.history);
 	const gone = goneApis(facts, to);
@@ -98,12 +97,12 @@ const foreseen = (facts: Facts, last: Revision): Finding | null => {
 			row: 'removed-api',
 			severity: 'info',
 			confidence: 'certain',
-			title: `A rollback to ${to} would stay pending: ${kindName(gone[0]!)} is served no more.`,
-			meaning: `${last.revision} itself can be built. ${instead === null ? 'No older revision can be gone back to.' : `${instead} is the newest that can be gone back to.`}`,
+			title: `A rollback to revision ${to} would hang: ${kindName(gone[0]!)} is no longer served.`,
+			meaning: `Revision ${last.revision} is not affected. ${instead === null ? 'No older revision is a usable rollback target.' : `Revision ${instead} is the latest usable rollback target.`}`,
 			evidence: gone.slice(0, most).flatMap(each => ofApi(each)),
 			options: [],
 			recommended: null,
-			avoid: [`Do not roll back to ${to}: Helm writes pending-rollback before it builds the manifest, and leaves it.`],
+			avoid: [`Do not roll back to revision ${to}: Helm would fail to build the manifest and leave the release pending-rollback.`],
 		};
 };
 
@@ -111,23 +110,23 @@ const titleOf = (last: Revision, gone: readonly GoneApi[]): string => {
 	const kind = kindName(gone[0]!);
 	const more = gone.length === 1 ? '' : ` and ${gone.length - 1} more`;
 	if (last.status !== 'pending-rollback') {
-		return `${kind}${more} is served no more, and ${listNumbers([...new Set(gone.flatMap(({revisions}) => revisions))].slice(0, 3))} ${gone[0]!.revisions.length === 1 ? 'stores' : 'store'} it.`;
+		return `The cluster no longer serves ${kind}${more}, used by ${revisionsInWords([...new Set(gone.flatMap(({revisions}) => revisions))].slice(0, 3))}.`;
 	}
 
 	const to = rollbackTarget(last);
-	return `The rollback${to === null ? '' : ` to ${to}`} cannot end: ${kind}${more} is served no more.`;
+	return `Rollback${to === null ? '' : ` to revision ${to}`} is stuck: the cluster no longer serves ${kind}${more}.`;
 };
 
-/** What is gone of the revisions that the next writes build. */
+/** The removed APIs in the manifests that the next upgrade or rollback must build. */
 type Blocked = {
 	readonly last: Revision;
-	/** What an upgrade builds. */
+	/** The revision that an upgrade starts from. */
 	readonly base: Revision;
 	readonly gone: readonly GoneApi[];
 	readonly records: readonly number[];
-	/** A rollback that hangs on it; null where there is none. */
+	/** The pending rollback, if there is one. */
 	readonly pending: Revision | null;
-	/** Whether an upgrade can be built once the pending record is marked failed. */
+	/** Whether marking the pending revision failed is enough to make upgrades work. */
 	readonly frees: boolean;
 };
 
@@ -148,11 +147,11 @@ const blockedBy = (facts: Facts, last: Revision): Blocked => {
 
 const meaningOf = ({pending, frees}: Blocked, name: string): string => {
 	if (pending === null) {
-		return `Helm cannot build the stored manifest: the next upgrade ends with "unable to build kubernetes objects from current release manifest", and a rollback leaves ${name} pending.`;
+		return `Helm cannot build the stored manifest: the next upgrade fails with "unable to build kubernetes objects from current release manifest", and a rollback leaves ${name} pending.`;
 	}
 
-	const hangs = 'Helm builds both manifests before it applies anything, so every rollback that names the kind stays pending, and upgrades are refused until this record is out of the way.';
-	return frees ? hangs : `${hangs} The deployed revision names it too, so an upgrade cannot be built either.`;
+	const hangs = 'Helm builds both manifests before it applies anything, so every rollback that involves this API stays pending. Upgrades are rejected until the lock is cleared.';
+	return frees ? hangs : `${hangs} The deployed revision also uses this API, so an upgrade would still fail.`;
 };
 
 const waysOut = (facts: Facts, {last, gone, records, pending, frees}: Blocked): readonly Option[] => {
@@ -177,7 +176,7 @@ const judge = (facts: Facts): Finding | null => {
 	const unsure = lock?.verdict === 'cannot-tell';
 	return {
 		row: 'removed-api',
-		// Of what was uninstalled nothing hangs on it any more but a way back.
+		// For an uninstalled release, a removed API only prevents a rollback.
 		severity: last.status === 'uninstalled' ? 'info' : 'critical',
 		confidence: unsure ? 'likely' : 'certain',
 		title: titleOf(last, gone),
@@ -189,25 +188,24 @@ const judge = (facts: Facts): Finding | null => {
 		options: waysOut(facts, blocked),
 		recommended: unsure || last.status === 'uninstalled' ? null : (frees ? 'mark-failed' : 'repair'),
 		avoid: [
-			'Do not roll back first: Helm writes pending-rollback before it finds that it cannot build, and each try adds one more.',
-			'Do not uninstall: of a record that names the kind it fails half way and stays uninstalling.',
-			'Do not let a tool rewrite the record without a copy: helm-mapkubeapis saves none, leaves hooks as they are, and drops the apply method that Helm 4 stores.',
+			'Do not roll back first: Helm creates the revision before it builds the manifest, so each attempt adds another pending-rollback.',
+			'Do not uninstall: it fails on the removed API and leaves the release uninstalling.',
+			'Do not rewrite the record without a backup: helm-mapkubeapis makes none, skips hooks and drops the apply method that Helm 4 stores.',
 		],
 	};
 };
 
-/** A stored manifest names a kind that the API server serves no more. */
 export const removedApi: Row = {
 	id: 'removed-api',
-	title: 'A stored API is gone',
+	title: 'Manifest uses a removed API',
 	severity: 'critical',
 	words: {
-		meaning: 'The manifest that Helm stored names a kind in a version that this API server serves no more: Kubernetes took it away, a definition dropped the version, or the definition is gone. Live objects go on under the version that took its place.',
-		impact: 'Helm builds the newest and the target manifest in the very versions that are stored. An upgrade ends with "unable to build kubernetes objects from current release manifest"; a rollback writes its record first and stays pending-rollback; an uninstall stays uninstalling.',
-		evidence: 'Discovery, asked now and never from a cache; which revisions name the kind; where the objects are served now and whether they are there.',
-		safe: 'Map the version in the stored records, with a copy before and hooks too, then upgrade to a chart that has the new one. Where a rollback hangs on it and the deployed revision can be built, mark the pending record failed, then upgrade. Before a cluster is upgraded, look at all releases.',
-		dangerous: 'Rolling back, which adds a pending record each time. Trying an uninstall. Editing the record by hand without a copy. Trusting a warm discovery cache: with one Helm fails later, at the apply.',
-		sources: ['helm/helm issues 7219, 11120, 12141, 12803 and 12516', 'the deprecation guide of Kubernetes', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The stored manifest uses an API version that the cluster no longer serves: Kubernetes removed it, a CRD dropped the version, or the CRD was deleted. Live resources remain available under the replacement version.',
+		impact: 'Helm builds the latest and target manifests with their stored API versions. An upgrade fails with "unable to build kubernetes objects from current release manifest", a rollback stays pending-rollback, and an uninstall stays uninstalling.',
+		evidence: 'Run API discovery without a cache. Check which revisions use the API, which version replaces it, and whether the resources exist.',
+		safe: 'Back up the records and migrate the API version in their manifests and hooks, then upgrade to a chart that uses the new version. If a rollback is stuck and the deployed revision is not affected, mark the pending revision failed and upgrade. Check all releases before a cluster upgrade.',
+		dangerous: 'Rolling back, which adds a pending revision each time. Uninstalling. Editing a record without a backup. Trusting a stale discovery cache, which only delays the failure until Helm applies.',
+		sources: ['helm/helm issues 7219, 11120, 12141, 12803 and 12516', 'the Kubernetes deprecated API migration guide', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -11,7 +11,7 @@ const judge = (facts: Facts): Finding | null => {
 	const {history} = facts;
 	const last = lastRevision(history);
 	const target = last?.status === 'deployed' ? rollbackTarget(last) : null;
-	// A record in between that cannot be read may be the one that it left
+	// Do not skip undecodable records here, because one of them may be the revision that was rolled back.
 	const before = last === null ? null : readOf(history.revisions[history.revisions.indexOf(last) + 1]);
 	const after = readOf(last);
 	if (last === null || target === null || before === null || after === null) {
@@ -29,40 +29,39 @@ const judge = (facts: Facts): Finding | null => {
 		row: 'rollback-no-effect',
 		severity: 'warning',
 		confidence: 'likely',
-		title: `The rollback to ${target} changed nothing: ${before.revision.revision} held the same objects.`,
-		meaning: 'Whatever it was to mend lies elsewhere: in what Helm does not store, or does not send.',
+		title: `Rollback to revision ${target} changed nothing: revision ${before.revision.revision} had the same manifest.`,
+		meaning: 'The cause of the problem is in something that Helm does not store or does not patch.',
 		evidence: [
 			inRecord(last, `deployed: ${described(last)}`),
-			inRecord(before.revision, 'the revision that it left has the same manifest, object by object'),
-			...(source === null ? [] : [inRecord(source, `what it went to: ${described(source)}`)]),
+			inRecord(before.revision, 'the revision before the rollback has an identical manifest'),
+			...(source === null ? [] : [inRecord(source, `rollback target: ${described(source)}`)]),
 			deployedNow(deployedRevision(history)),
 			...writtenBy(last),
-			notSeen('live objects: custom resources changed by hand, fields that others added, configuration and data outside of the release', 'not read'),
+			notSeen('manually edited custom resources, fields added outside Helm, and external configuration and data', 'not read'),
 		],
 		options: [
-			upgradeOption('Find what differs between live and stored, then mend it in the chart or the values: an upgrade sends what it changes.'),
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `${to} is the newest that completed with other objects; whether it lacks the fault was not looked at.`})]),
+			upgradeOption('Find the drift, then fix it in the chart or values: an upgrade patches the fields that it changes.'),
+			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `Revision ${to} is the last successful one with a different manifest. It may have the same problem.`})]),
 		],
 		recommended: null,
 		avoid: [
-			'Do not repeat the rollback: client-side apply sends only what differs between two manifests, and nothing differs.',
-			'Do not take the words of success for an effect: Helm says the same when it sent nothing.',
+			'Do not repeat the rollback: client-side apply sends only the differences between two manifests, and there are none.',
+			'Do not rely on Helm\'s success message: it appears even if nothing changed.',
 		],
 	};
 };
 
-/** A rollback went to what was there already. */
 export const rollbackNoEffect: Row = {
 	id: 'rollback-no-effect',
 	title: 'A rollback changed nothing',
 	severity: 'warning',
 	words: {
-		meaning: 'The newest revision is a rollback, and its manifest is that of the revision which it left. Helm had nothing to change and calls it a success.',
-		impact: 'The fault is still there. Its cause lies in configuration or data outside of the release, in a custom resource definition, in a custom resource that was changed by hand, or in fields that others added: client-side apply does not send what both manifests hold alike.',
-		evidence: 'Both manifests object by object; live beside stored; who wrote the fields that differ.',
-		safe: 'Compare live with stored first. Put single fields back, or change the value in the chart so that Helm sends it. Roll back further only where an older revision really differs.',
-		dangerous: 'Repeating the rollback. Believing the line of success. Forcing replacement of everything.',
-		sources: ['helm/helm issues 13346 and 10363', 'pkg/kube/client.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The latest revision is a rollback with the same manifest as the revision before it. Helm changed nothing and reported success.',
+		impact: 'The problem remains. Its cause is in external configuration or data, a CRD, a manually edited custom resource, or fields added outside Helm. Client-side apply does not send fields that are the same in both manifests.',
+		evidence: 'Diff the two manifests, check for drift, and see which field managers changed the drifted fields.',
+		safe: 'Check for drift first. Revert individual fields, or change the value in the chart so that Helm patches it. Roll back further only if an older revision differs.',
+		dangerous: 'Repeating the rollback. Relying on the success message. Forcing replacement of all resources.',
+		sources: ['helm/helm issues 13346 and 10363', 'pkg/kube/client.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

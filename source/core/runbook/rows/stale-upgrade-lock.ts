@@ -30,12 +30,12 @@ const ways = (facts: Facts, pending: Revision): {readonly options: readonly Opti
 const titleOf = (facts: Facts, pending: Revision): string => {
 	if (facts.lock?.verdict === 'cannot-tell') {
 		return isUndecidedByWork(facts.lock)
-			? `The upgrade to ${pending.revision} has no end: whether its work is done cannot be told.`
-			: `The upgrade to ${pending.revision} was cut off or still runs: these records cannot tell.`;
+			? `Upgrade to revision ${pending.revision} is pending: cannot determine whether it finished.`
+			: `Upgrade to revision ${pending.revision} is pending: it was interrupted or is still running.`;
 	}
 
 	const age = facts.clientDead === null ? ageInWords(pending, facts) : null;
-	return `The upgrade to ${pending.revision} was cut off${age === null ? '' : `: pending for ${age}`}.`;
+	return `Upgrade to revision ${pending.revision} was interrupted${age === null ? '' : `: pending for ${age}`}.`;
 };
 
 const judge = (facts: Facts): Finding | null => {
@@ -51,31 +51,30 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'critical',
 		confidence: lockConfidence(lock, facts),
 		title: titleOf(facts, pending),
-		meaning: `Helm refuses every upgrade of ${history.release.name} until this lock is gone.`,
+		meaning: `Helm rejects every upgrade of ${history.release.name} until this lock is cleared.`,
 		evidence: lockEvidence(facts, lock, pending),
 		options,
 		recommended: lock.verdict === 'cannot-tell' ? null : best,
 		avoid: [
-			'Do not delete the newest record: Helm would not know what was applied.',
-			'Do not change the label alone: Helm reads the lock from the body.',
-			'Do not run helm rollback without a number: it takes the revision before the last, whatever that is.',
-			'Do not roll back while the client may live: both end well, and two revisions stay deployed.',
+			'Do not delete the latest release record: Helm would lose track of what was applied.',
+			'Do not change only the status label: Helm reads the lock from the record body.',
+			'Do not run helm rollback without a revision: it picks the previous one, even if that failed.',
+			'Do not roll back if the Helm client may still be running: both operations succeed and leave two deployed revisions.',
 		],
 	};
 };
 
-/** The newest record is a pending upgrade that nobody seems to work on. */
 export const staleUpgradeLock: Row = {
 	id: 'stale-upgrade-lock',
-	title: 'An upgrade was cut off',
+	title: 'Upgrade interrupted',
 	severity: 'critical',
 	words: {
-		meaning: 'Helm writes the record of an upgrade as pending-upgrade before it applies anything, and finishes it at the end. A client that was killed, lost its network or its token in between leaves it pending.',
-		impact: 'Helm refuses every further upgrade of the release with "another operation (install/upgrade/rollback) is in progress". It looks at the newest record alone, and at no age. What runs may be the old state, the new one, or a mixture.',
-		evidence: 'The age of the record by the server\'s clock; Helm\'s newest write to the record, its hooks and its objects; pods of runners and controllers that ran when the record was made; whether anything moves while it is watched (--watch-for 20s); the live Jobs of its hooks; how much of the new manifest is live, and whose images run. A client that waits writes nothing, so quiet proves nothing. Only a pod seen ended, or a person\'s word, makes it certain.',
-		safe: 'When no client is left: roll back to the newest revision that completed, by its number and with --history-max=0; a rollback does not ask the lock. Where a hook ran, a claim would be deleted or a kind is gone, mark the record failed instead, which keeps what runs. Where all of the new revision is live and ready, complete the record.',
-		dangerous: 'Rolling back while the client lives: both commands end well and two revisions are deployed. Deleting the newest Secret: what it had applied is unknown to Helm from then on. Changing the status label alone: nothing happens.',
-		sources: ['helm/helm issues 7476, 8987, 4558 and 11863', 'helm/helm pull request 7322, which made the lock', 'pkg/action/upgrade.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'Helm marks a revision pending-upgrade before it applies anything and updates the status at the end. The revision stays pending if the client is killed, loses its connection or its token expires.',
+		impact: 'Every further upgrade fails with "another operation (install/upgrade/rollback) is in progress". Helm checks only the latest revision, regardless of its age. The cluster may run the old revision, the new one or a mix.',
+		evidence: 'Check the record\'s age in server time and Helm\'s last write to the record, hooks and resources. Look for CI runner or controller pods from that time, and watch for activity with --watch-for 20s. Check the hook Jobs, how much of the manifest is applied, and which images are in use. A waiting client writes nothing, so only a terminated pod or your own confirmation proves that it has stopped.',
+		safe: 'Once the client has stopped, roll back to the last successful revision by number, with --history-max=0. A rollback ignores the lock. If a hook ran, a PVC would be deleted or an API was removed, mark the revision failed instead, which leaves live resources unchanged. If the new revision is fully applied and ready, mark it deployed.',
+		dangerous: 'Rolling back while the client is running, which leaves two deployed revisions. Deleting the latest release Secret, which makes Helm lose track of what was applied. Changing only the status label, which has no effect.',
+		sources: ['helm/helm issues 7476, 8987, 4558 and 11863', 'helm/helm pull request 7322, which introduced the lock', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -6,7 +6,6 @@ import {objectsInWords, ownerName, takenOf} from '../taken.ts';
 import {seenAt, notSeen} from '../evidence.ts';
 import type {Confidence, Evidence, Facts, Finding, Option, OptionId, Row} from '../types.ts';
 
-/** The most objects that are told one by one. */
 const most = 4;
 
 const listed = (owner: Extract<ObjectOwner, {readonly kind: 'other-release'}>): Evidence => {
@@ -14,47 +13,49 @@ const listed = (owner: Extract<ObjectOwner, {readonly kind: 'other-release'}>): 
 	const release = `${namespace}/${name}`;
 	switch (lists) {
 		case 'yes': {
-			return seenAt(`release ${release} lists it in its newest revision`, `records of ${release}`);
+			return seenAt(`the latest revision of release ${release} includes it`, `records of ${release}`);
 		}
 
 		case 'no': {
-			return seenAt(`release ${release} does not list it in its newest revision: its marks are all that is left`, `records of ${release}`);
+			return seenAt(`the latest revision of release ${release} does not include it: only the ownership metadata remains`, `records of ${release}`);
 		}
 
 		case 'no-release': {
-			return seenAt(`there is no record of release ${release}: it is gone, or keeps its records elsewhere`, `records of ${release}`);
+			return seenAt(`release ${release} has no records: it was uninstalled or stores them elsewhere`, `records of ${release}`);
 		}
 
 		case 'unknown': {
-			return notSeen(`whether release ${release} lists it: its newest record was not read`, `records of ${release}`);
+			return notSeen(`whether release ${release} includes it: its latest record was not read`, `records of ${release}`);
 		}
 	}
 };
 
 const keptWords = ({keep}: OwnedObject): string => {
-	const stored = keep.stored ? 'the stored manifest keeps it at an uninstall' : 'nothing stored keeps it at an uninstall';
-	return `${stored}, and ${keep.live === true ? 'its' : 'no'} live annotation keeps it at upgrades and rollbacks`;
+	const stored = keep.stored ? 'the stored keep policy protects it from an uninstall' : 'no stored keep policy protects it from an uninstall';
+	return `${stored}, and ${keep.live === true ? 'the' : 'no'} live keep policy protects it from deletion by an upgrade or rollback`;
 };
 
 const ofObject = (object: OwnedObject): readonly Evidence[] => {
 	const {kind, name, address, owner, revisions} = object;
 	return [
-		seenAt(owner.kind === 'controller' ? `${kind}/${name} has ${owner.by} as its owner, and goes when that goes` : `${kind}/${name} carries the marks of ${ownerName(owner)}`, address),
+		seenAt(owner.kind === 'controller' ? `${kind}/${name} is owned by ${owner.by} and will be deleted with it` : `${kind}/${name} has ownership metadata for ${ownerName(owner)}`, address),
 		...(owner.kind === 'other-release' ? [listed(owner)] : []),
 		{
-			what: `listed here in ${revisionsInWords(revisions)}; ${keptWords(object)}`, where: `record ${revisions[0]}`, seen: true, revision: revisions[0] ?? null,
+			what: `included in ${revisionsInWords(revisions)} of this release; ${keptWords(object)}`, where: `record ${revisions[0]}`, seen: true, revision: revisions[0] ?? null,
 		},
 	];
 };
 
-/** What this Helm does to a foreign object at an uninstall (seen: 3.22.0 deletes it, 4.3.1 fetches and skips it). */
+/**
+ * On uninstall, Helm 3.22.0 deletes a resource that another release owns, while Helm 4.3.1 skips it (verified on both).
+ */
 const ofHelm = ({helm}: Facts): readonly Evidence[] => {
 	if (!helm.known) {
 		return [];
 	}
 
 	const {version, major, minor} = helm.value;
-	return [seenAt(major > 4 || (major === 4 && minor >= 3) ? `Helm ${version} leaves what is another release's at an uninstall; upgrades and rollbacks of every version take it` : `Helm ${version} does not ask whose an object is before it deletes it`, 'Helm here')];
+	return [seenAt(major > 4 || (major === 4 && minor >= 3) ? `Helm ${version} skips another release's resources on uninstall, but upgrades and rollbacks in every version take them over` : `Helm ${version} does not check ownership before it deletes a resource`, 'installed Helm')];
 };
 
 const protect = (facts: Facts, taken: readonly OwnedObject[], objects: string): Option => {
@@ -64,38 +65,43 @@ const protect = (facts: Facts, taken: readonly OwnedObject[], objects: string): 
 	return repairOption(facts, {
 		fix: 'keep',
 		more: open.map(({address}) => `--object=${address}`),
-		title: 'Keep the object in the stored manifest',
-		effect: `An uninstall of this release leaves ${objects}, with any Helm. Nothing is applied, and nothing live changes.${isKept ? '' : ' Against deletion by an upgrade or a rollback the live object needs the annotation helm.sh/resource-policy with exactly the text keep on itself.'}`,
+		title: 'Add a keep policy to the stored manifest',
+		effect: `Uninstalling this release then keeps ${objects}, with any Helm version. Live resources do not change.${isKept ? '' : ' To prevent deletion by an upgrade or rollback, also annotate the live resource with exactly helm.sh/resource-policy: keep.'}`,
 		revision: last?.revision ?? null,
-		needs: open.length === 0 ? 'the annotation helm.sh/resource-policy with exactly the text keep on the live object: the stored manifest keeps it already' : null,
+		needs: open.length === 0 ? 'the exact annotation helm.sh/resource-policy: keep on the live resource; the stored manifest already has it' : null,
 	});
 };
 
-/** What puts the policy on the live objects, by the release whose marks they carry; by hand where a controller has them. */
+/**
+ * Describes how to set the keep policy on live resources: through the owning release, or manually for a controller's.
+ */
 const keepLive = (facts: Facts, taken: readonly OwnedObject[]): string => {
 	const [first] = taken;
 	return first?.owner.kind === 'other-release'
 		? `\`${adoptWords(facts, first.owner, [...taken.map(({address}) => address), '--keep'])}\``
-		: 'the annotation helm.sh/resource-policy with exactly the text keep on the live object';
+		: 'the exact annotation helm.sh/resource-policy: keep on the live resource';
 };
 
 const giveUp = (facts: Facts, taken: readonly OwnedObject[], objects: string, whose: string): Option => ({
-	...upgradeOption(`This release no longer lists ${objects}; with the live annotation in place it stays as it is, and ${whose} keeps it.`),
-	title: 'Take the object out of this chart',
-	needs: `${taken.every(({keep}) => keep.live === true) ? '' : `first ${keepLive(facts, taken)}; then `}a chart or values that leave ${objects} out, which only you have. As long as the chart holds it, an upgrade takes it back`,
+	...upgradeOption(`Removes ${objects} from this release. The live keep policy prevents deletion, and ${whose} remains the owner.`),
+	title: 'Remove the resource from this chart',
+	needs: `${taken.every(({keep}) => keep.live === true) ? '' : `first ${keepLive(facts, taken)}; then `}your chart and values without ${objects}. Otherwise an upgrade takes ownership back`,
 });
 
-/** Only what a release has left behind that is gone may be taken; what another one has is moved by its own steps. */
+/**
+ * A resource can be reclaimed directly only if its owning release no longer exists. Otherwise the owner must give it
+ * up.
+ */
 const takeBack = (facts: Facts, taken: readonly OwnedObject[], objects: string): Option => adoptOption(facts, {
 	objects: taken.map(({address}) => address),
-	title: 'Take the object back',
+	title: 'Reclaim the resource',
 	risk: 'high',
-	effect: 'The object is this release\'s again. The next upgrade puts this release\'s content in.',
+	effect: 'This release owns the resource again, and the next upgrade overwrites it.',
 	needs: taken.every(({owner}) => owner.kind === 'other-release' && owner.lists === 'no-release')
 		? null
 		: (taken.some(({owner}) => owner.kind === 'controller')
-			? `${objects} taken out of whatever makes it, which is not Helm's to do`
-			: `proof that nobody else uses ${objects}, and the object let go by who has it: \`helm-triage adopt ${facts.release.name} ${taken[0]!.address}\` refuses it until then, and says the steps`),
+			? `${objects} removed from the owning controller, which Helm cannot do`
+			: `confirmation that nothing else uses ${objects}, and the current owner to give it up: \`helm-triage adopt ${facts.release.name} ${taken[0]!.address}\` lists the steps and is blocked until then`),
 });
 
 const sure = (taken: readonly OwnedObject[]): Confidence => {
@@ -104,8 +110,8 @@ const sure = (taken: readonly OwnedObject[]): Confidence => {
 };
 
 const meaningOf = (confidence: Confidence, whose: string): string => confidence === 'cannot-tell'
-	? `Whether ${whose} still has it is not known: reading its newest record settles it. Until then take it for in use.`
-	: 'An uninstall here can delete it, and every upgrade or rollback whose manifest holds it takes it back with this release\'s content and reports success.';
+	? `It is unknown whether ${whose} still uses the resource. Assume that it does until you have checked its latest revision.`
+	: 'Uninstalling this release can delete the resource. Any upgrade or rollback that includes it silently takes it back and overwrites it.';
 
 const judge = (facts: Facts): Finding | null => {
 	const last = lastRevision(facts.history);
@@ -126,11 +132,11 @@ const judge = (facts: Facts): Finding | null => {
 		row: 'stolen-object',
 		severity: isSafe ? 'warning' : 'critical',
 		confidence,
-		title: taken.length === 1 ? `${first.kind}/${first.name} belongs to ${whose} now, and this release still lists it.` : `${taken.length} objects belong to somebody else now, and this release still lists them.`,
+		title: taken.length === 1 ? `${first.kind}/${first.name} now belongs to ${whose}, but is still in this release.` : `${taken.length} resources now have another owner, but are still in this release.`,
 		meaning: meaningOf(confidence, whose),
 		evidence: [
 			...taken.slice(0, most).flatMap(object => ofObject(object)),
-			...(taken.length > most ? [seenAt(`${taken.length - most} more objects are somebody else's`, 'live objects')] : []),
+			...(taken.length > most ? [seenAt(`${taken.length - most} more resources have another owner`, 'live resources')] : []),
 			...ofHelm(facts),
 		],
 		options: [
@@ -140,25 +146,24 @@ const judge = (facts: Facts): Finding | null => {
 		],
 		recommended,
 		avoid: [
-			`Do not uninstall this release: Helm before 4.3 deletes ${objects}, whoever uses it.`,
-			`Do not upgrade or roll back while the manifest holds ${objects}: Helm takes it from ${whose} and ends well.`,
-			...(first.owner.kind === 'controller' ? [`Do not edit ${objects} by hand: ${whose} writes it.`] : []),
+			`Do not uninstall this release: Helm before 4.3 deletes ${objects} regardless of ownership.`,
+			`Do not upgrade or roll back while the manifest includes ${objects}: Helm silently takes ownership from ${whose}.`,
+			...(first.owner.kind === 'controller' ? [`Do not edit ${objects} manually: ${whose} will overwrite your changes.`] : []),
 		],
 	};
 };
 
-/** An object of this release is somebody else's by now. */
 export const stolenObject: Row = {
 	id: 'stolen-object',
-	title: 'An object is another release\'s by now',
+	title: 'Resource owned by another release',
 	severity: 'critical',
 	words: {
-		meaning: 'An object in this release\'s manifest carries the marks of another release live, or is owned by another object: after a chart was split, after --take-ownership, or by hand. Two releases that both list an object take it from each other at every upgrade.',
-		impact: 'An uninstall of this release deletes the object that the other one uses, unless Helm is 4.3 or newer. An upgrade or a rollback whose manifest holds it puts this release\'s content and marks in, without an error.',
-		evidence: 'The label and the two annotations of the live object; whether the other release\'s newest revision lists it; the keep policy in the stored manifest, which counts at an uninstall, and on the live object, which counts at upgrades and rollbacks; which Helm is here.',
-		safe: 'Run no upgrade and no rollback while the manifest holds the object. Against deletion by these: helm.sh/resource-policy: keep on the live object, exactly so. Against an uninstall: the same policy in the stored manifest, by a repair of the record, or Helm 4.3 or newer. Then take the object out of one of the two charts.',
-		dangerous: 'Uninstalling the old release after a chart was split. Upgrading both in turn.',
-		sources: ['helm/helm issues 31333, 32218, 12683 and 10983', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'A resource in this release\'s manifest now belongs to another release or a controller, typically after a chart split, --take-ownership or a manual edit. Two releases that include the same resource take it from each other on every upgrade.',
+		impact: 'Before Helm 4.3, uninstalling this release deletes the resource that the other one uses. An upgrade or rollback that includes the resource silently overwrites its content and ownership metadata.',
+		evidence: 'Check the live resource\'s ownership label and annotations, whether the other release\'s latest revision includes it, and the Helm version. Uninstall reads the keep policy from the stored manifest; upgrade and rollback read it from the live resource.',
+		safe: 'Do not upgrade or roll back while the manifest includes the resource. To stop either from deleting it, annotate the live resource with exactly helm.sh/resource-policy: keep. To protect it from an uninstall, add that policy to the stored manifest with helm-triage repair, or use Helm 4.3 or later. Then remove it from one of the charts.',
+		dangerous: 'Uninstalling the old release after a chart split. Upgrading the two releases alternately.',
+		sources: ['helm/helm issues 31333, 32218, 12683 and 10983', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

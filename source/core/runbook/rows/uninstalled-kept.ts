@@ -4,7 +4,10 @@ import {rollbackOption, upgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
 import type {Facts, Finding, Row} from '../types.ts';
 
-/** With this many records `upgrade --install` takes the wrong one for the last: Kubernetes lists them by name (seen on both majors). */
+/**
+ * From this revision on, `upgrade --install` mistakes an older record for the latest, because Kubernetes lists records
+ * by name (verified on Helm 3 and 4).
+ */
 const misjudged = 10;
 
 const judge = (facts: Facts): Finding | null => {
@@ -21,31 +24,30 @@ const judge = (facts: Facts): Finding | null => {
 		severity: 'info',
 		confidence: 'certain',
 		title: 'The release was uninstalled and its history kept.',
-		meaning: 'Nothing is wrong with that. Helm refuses a plain upgrade and a plain install of this name.',
-		evidence: [inRecord(last, `uninstalled: ${described(last)}`), ...writtenBy(last), notSeen('objects that stayed behind by policy', 'not read')],
+		meaning: 'This is not an error, but a plain helm upgrade or helm install with this name will fail.',
+		evidence: [inRecord(last, `uninstalled: ${described(last)}`), ...writtenBy(last), notSeen('resources retained by the keep policy', 'not read')],
 		options: [
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `The release is back (${why}); what was deleted is created anew.`})]),
+			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `This restores the release (${why}) and recreates the deleted resources.`})]),
 			upgradeOption(many
-				? 'Installs the chart again. With ten or more revisions Helm may take an older record for the last, and refuse.'
-				: 'Installs the chart again; the revision numbers go on.', 'helm upgrade --install'),
+				? 'Reinstalls the chart. With ten or more revisions, Helm may mistake an older record for the latest and fail.'
+				: 'Reinstalls the chart and continues the revision numbers.', 'helm upgrade --install'),
 		],
 		recommended: null,
-		avoid: ['Do not use a plain install: Helm says that the name is in use.'],
+		avoid: ['Do not run a plain helm install: it fails because the name is in use.'],
 	};
 };
 
-/** Uninstalled on purpose, with the records left. */
 export const uninstalledKept: Row = {
 	id: 'uninstalled-kept',
 	title: 'Uninstalled, history kept',
 	severity: 'info',
 	words: {
-		meaning: 'Somebody uninstalled the release with --keep-history. Its objects are gone, its records are there.',
-		impact: 'A plain upgrade ends with "has no deployed releases", a plain install with "cannot re-use a name that is still in use".',
-		evidence: 'The newest record says uninstalled; objects with the keep policy may still be there.',
-		safe: 'To have it back: upgrade --install, which goes on with the numbers, or a rollback to a revision that completed. To be rid of the records: uninstall once more, without --keep-history.',
-		dangerous: 'Believing that a rollback brings data back: claims of the chart were deleted.',
-		sources: ['helm/helm issues 5595 and 10550', 'pkg/action/uninstall.go and cmd/helm/upgrade.go', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The release was uninstalled with --keep-history. Its resources were deleted, but its records remain.',
+		impact: 'A plain upgrade fails with "has no deployed releases", and a plain install with "cannot re-use a name that is still in use".',
+		evidence: 'The latest revision has status uninstalled. Resources with the keep policy may still exist.',
+		safe: 'To restore the release, run helm upgrade --install, which continues the revision numbers, or roll back to a successful revision. To delete the records, uninstall again without --keep-history.',
+		dangerous: 'Expecting a rollback to restore data: the chart\'s PVCs were deleted.',
+		sources: ['helm/helm issues 5595 and 10550', 'pkg/action/uninstall.go and cmd/helm/upgrade.go', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -16,30 +16,29 @@ const judge = ({history}: Facts): Finding | null => {
 		row: 'values-changed-alone',
 		severity: 'info',
 		confidence: 'certain',
-		title: `Only values changed between ${before.revision.revision} and ${after.revision.revision}.`,
-		meaning: 'What went wrong came with the values: the chart is the same.',
+		title: `Only values changed between revisions ${before.revision.revision} and ${after.revision.revision}.`,
+		meaning: 'The chart is unchanged, so check the changed values.',
 		evidence: [
-			...differing(before.release.config, after.release.config).map(path => inRecord(after.revision, `${printPath(path)}: another value than in ${before.revision.revision}`)),
-			inRecord(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? ''} as before`),
+			...differing(before.release.config, after.release.config).map(path => inRecord(after.revision, `${printPath(path)}: changed since revision ${before.revision.revision}`)),
+			inRecord(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? ''} is unchanged`),
 		],
 		options: [],
 		recommended: null,
-		avoid: ['Do not change the version of the chart along with the values: then nobody can tell which of the two it was.'],
+		avoid: ['Do not change the chart version along with the values: it makes the cause harder to isolate.'],
 	};
 };
 
-/** The newest upgrade has the chart of the last good one and other values. */
 export const valuesChangedAlone: Row = {
 	id: 'values-changed-alone',
 	title: 'Only values changed',
 	severity: 'info',
 	words: {
-		meaning: 'The newest revision has the same chart, of the same version, as the last good one, and other values. It explains another finding and is none by itself.',
-		impact: 'Where the upgrade did not end well, the fault is in what the values changed.',
-		evidence: 'The user\'s values of both revisions, by key.',
-		safe: 'Look at the keys that differ. An upgrade of the same chart with the old value of the key at fault changes only that back.',
-		dangerous: 'Changing the version of the chart while the values are in doubt: then two things differ.',
-		sources: ['tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'The latest revision has the same chart and version as the last successful one, but different values. This is context for another finding, not a problem by itself.',
+		impact: 'If the upgrade failed, the likely cause is one of the changed values.',
+		evidence: 'Diff the user-supplied values of the two revisions.',
+		safe: 'Review the changed keys. To revert only one, upgrade the same chart with its old value.',
+		dangerous: 'Changing the chart version while you investigate the values, which makes the cause harder to isolate.',
+		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

@@ -8,10 +8,10 @@ import {rollbackOption, upgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
 import type {Facts, Finding, Option, Row} from '../types.ts';
 
-/** What Helm 3 and 4 say when a wait runs out (`pkg/kube` of both majors; seen on 3.22.0 and 4.3.1). */
+/** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
 const timeout = /timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|not ready\. status:/iv;
 
-/** The same texts stand behind a hook that ran out of time. */
+/** A hook timeout produces the same errors, with one of these prefixes. */
 const ofHook = /hooks failed:|failed (?:pre|post)-/iv;
 
 const waits = ({description}: Revision): boolean => description !== null && timeout.test(description) && !ofHook.test(description);
@@ -24,7 +24,7 @@ const rollbacks = (facts: Facts, last: Revision): readonly Option[] => {
 		: [rollbackOption(facts, {
 			to,
 			risk: hooks.length > 0 ? 'high' : 'medium',
-			warning: hooks.length === 0 ? null : `${hookNames(hooks)} ran or may have run: going back does not undo what it did.`,
+			warning: hooks.length === 0 ? null : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 		})];
 };
 
@@ -35,8 +35,8 @@ const tell = (facts: Facts, last: Revision): Told => {
 	const [worst, ...others] = notReady(facts);
 	if (score === null) {
 		return {
-			title: `The wait for ${last.revision} ran out.`,
-			meaning: 'All of it was applied. Whether it is ready by now was not looked at; the next upgrade works.',
+			title: `Timed out waiting for revision ${last.revision}.`,
+			meaning: 'All resources were applied, but their current readiness was not checked. Upgrades are not blocked.',
 			confidence: 'cannot-tell',
 			recommended: null,
 		};
@@ -44,8 +44,8 @@ const tell = (facts: Facts, last: Revision): Told => {
 
 	if (score.whole === 'yes') {
 		return {
-			title: `The wait for ${last.revision} ran out, and all of it is live and ready now.`,
-			meaning: 'Leave it: what was wanted runs, and the next upgrade works on a failed record.',
+			title: `Timed out waiting for revision ${last.revision}, but it is now fully applied and ready.`,
+			meaning: 'No action is needed: the new revision is running, and its failed status does not block upgrades.',
 			confidence: 'likely',
 			recommended: null,
 		};
@@ -53,16 +53,16 @@ const tell = (facts: Facts, last: Revision): Told => {
 
 	if (worst !== undefined) {
 		return {
-			title: `The wait for ${last.revision} ran out: ${others.length === 0 ? 'an object is' : `${others.length + 1} objects are`} not ready yet.`,
-			meaning: `Look at ${objectName(worst)} first. The next upgrade works on a failed record.`,
+			title: `Timed out waiting for revision ${last.revision}: ${others.length === 0 ? '1 resource is' : `${others.length + 1} resources are`} not ready.`,
+			meaning: `Check ${objectName(worst)} first. A failed revision does not block upgrades.`,
 			confidence: 'likely',
 			recommended: 'upgrade',
 		};
 	}
 
 	return {
-		title: `The wait for ${last.revision} ran out, and live is not what it holds.`,
-		meaning: 'Nothing says that an object is not ready. The next upgrade works on a failed record.',
+		title: `Timed out waiting for revision ${last.revision}, and live resources do not match it.`,
+		meaning: 'No resource reports a readiness problem. A failed revision does not block upgrades.',
 		confidence: score.whole === 'unknown' ? 'cannot-tell' : 'likely',
 		recommended: null,
 	};
@@ -84,31 +84,30 @@ const judge = (facts: Facts): Finding | null => {
 			deployedNow(deployedRevision(facts.history)),
 			...writtenBy(last),
 			...scoreEvidence(facts),
-			...(facts.drift.known ? [] : [notSeen(`whether the objects of ${last.revision} are live and ready`, 'not read')]),
+			...(facts.drift.known ? [] : [notSeen(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			upgradeOption('Mend what is not ready, then run the same upgrade again. Its hooks run again, and edits by hand are put back or refused.'),
+			upgradeOption('Fix the resources that are not ready, then retry the upgrade. Hooks run again, and manual edits are reverted or cause conflicts.'),
 			...rollbacks(facts, last),
 		],
 		avoid: [
-			'Do not roll back for the status alone: after a wait that ran out, the new revision is often up by now.',
-			'Do not run helm rollback without a number: it takes the revision before the last, whatever that is.',
+			'Do not roll back just because the status is failed: the new revision often becomes ready after a timeout.',
+			'Do not run helm rollback without a revision: it picks the previous one, even if that failed.',
 		],
 	};
 };
 
-/** The newest revision failed only because Helm waited in vain. */
 export const waitTimedOut: Row = {
 	id: 'wait-timed-out',
-	title: 'The wait ran out',
+	title: 'Timed out waiting for resources',
 	severity: 'warning',
 	words: {
-		meaning: 'Helm applied everything, waited for the objects to become ready, and gave up when --timeout had passed. The record says failed, whatever became of the objects afterwards.',
-		impact: 'What runs is the new revision, as far as it got ready. The next upgrade works on a failed record.',
-		evidence: 'Which objects are not ready now, and why: the pod\'s reason, its events, an image that is not there, a claim that waits. Whether all of the failed manifest is live and ready by now.',
-		safe: 'Where all is ready, leave it. Where something is not, mend that object\'s cause and upgrade again. Roll back only with a cause.',
-		dangerous: 'Rolling back an upgrade that is healthy by now. A rollback without a number. Raising client limits for a plain timeout.',
-		sources: ['helm/helm issues 12154, 30735, 31824 and 32615', 'pkg/kube of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'Helm applied everything, but the resources did not become ready within --timeout. The revision stays failed even if they become ready later.',
+		impact: 'The new revision is applied but may be only partly ready. A failed revision does not block upgrades.',
+		evidence: 'Check which resources are still not ready and why: pod status, events, a missing image or a Pending PVC. The failed revision may have become ready since.',
+		safe: 'If everything is ready, do nothing. Otherwise fix the resource that is not ready and upgrade again. Roll back only for a specific reason.',
+		dangerous: 'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision. Raising client rate limits for an ordinary timeout.',
+		sources: ['helm/helm issues 12154, 30735, 31824 and 32615', 'pkg/kube of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };

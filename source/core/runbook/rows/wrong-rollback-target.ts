@@ -10,12 +10,12 @@ import {refusalEvidence, refusalOf, type Refusal} from '../refusal.ts';
 import {rollbackTarget} from '../rollback-target.ts';
 import type {Facts, Finding, Option, Row} from '../types.ts';
 
-const never = 'Do not run helm rollback without a number: it takes the revision before the last, whatever that is.';
-const keep = 'Do not roll back without --history-max=0: by default Helm prunes to ten first, the target included.';
+const never = 'Do not run helm rollback without a revision: it picks the previous one, even if that failed.';
+const keep = 'Do not roll back without --history-max=0: by default Helm prunes to ten revisions, which can delete the target.';
 
 const numbers = (facts: Facts): readonly number[] => readByHelm(facts.history).flatMap(({revision}) => revision === null ? [] : [revision]);
 
-/** The rollback that went to a revision which its own pruning took away. */
+/** Reports a rollback whose history pruning deleted its own target. */
 const pruned = (facts: Facts): Finding | null => {
 	const {history} = facts;
 	const last = lastRevision(history);
@@ -29,13 +29,13 @@ const pruned = (facts: Facts): Finding | null => {
 		row: 'wrong-rollback-target',
 		severity: 'warning',
 		confidence: 'certain',
-		title: `The rollback to ${target} pruned ${target} itself: no record of it is left.`,
-		meaning: `${last.revision} holds what ${target} held, and serves. Going to ${target} again ends with "release has no ${target} version", and everything below ${oldest} is gone.`,
+		title: `Rollback to revision ${target} pruned that revision from the history.`,
+		meaning: `Revision ${last.revision} is deployed with the same content. Another rollback to revision ${target} fails with "release has no ${target} version", and everything before revision ${oldest} was deleted.`,
 		evidence: [
 			inRecord(last, `deployed: ${described(last)}`),
-			inRecord(null, `the records that are left: ${listNumbers(numbers(facts))}`),
+			inRecord(null, `remaining revisions: ${listNumbers(numbers(facts))}`),
 			...writtenBy(last),
-			notSeen('copies of the pruned records', 'known to whoever makes backups'),
+			notSeen('backups of the pruned records', 'check your backups'),
 		],
 		options: [],
 		recommended: null,
@@ -43,7 +43,7 @@ const pruned = (facts: Facts): Finding | null => {
 	};
 };
 
-/** A rollback was asked to go to a revision that no record has. */
+/** Reports a rollback that failed because its target revision was not found. */
 const asked = (facts: Facts, refusal: Refusal): Finding => {
 	const {history} = facts;
 	const wanted = /release has no (?<number>\d{1,9}) version/v.exec(refusal.said.text)?.groups?.['number'] ?? null;
@@ -53,14 +53,14 @@ const asked = (facts: Facts, refusal: Refusal): Finding => {
 		row: 'wrong-rollback-target',
 		severity: 'warning',
 		confidence: isGone && numbers(facts).length > 0 ? 'certain' : (wanted === null ? 'likely' : 'cannot-tell'),
-		title: wanted === null ? 'A rollback was refused: Helm takes no such revision.' : (isGone ? `The rollback went to ${wanted}, and there is no record of it.` : `The rollback was refused for want of ${wanted}, and ${wanted} is there.`),
-		meaning: isGone ? 'It was pruned, deleted, or never there. Nothing was changed by the refusal.' : 'The log is of another release or cluster, or the record came back since.',
+		title: wanted === null ? 'Rollback failed: Helm rejected the target revision.' : (isGone ? `Rollback failed: revision ${wanted} does not exist.` : `Rollback could not find revision ${wanted}, but that revision exists here.`),
+		meaning: isGone ? 'The revision was pruned, deleted or never existed. The failed rollback changed nothing.' : 'The log is from another release or cluster, or the record has since been restored.',
 		evidence: [
 			...refusalEvidence(facts, refusal),
-			inRecord(null, numbers(facts).length === 0 ? 'Helm reads no record of this release' : `the records that are left: ${listNumbers(numbers(facts))}`),
-			notSeen('copies of the records that are gone', 'known to whoever makes backups'),
+			inRecord(null, numbers(facts).length === 0 ? 'Helm finds no readable record of this release' : `remaining revisions: ${listNumbers(numbers(facts))}`),
+			notSeen('backups of the missing records', 'check your backups'),
 		],
-		options: to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `It is ${why}.`})],
+		options: to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `Why this revision: ${why}.`})],
 		recommended: isGone && to !== null && lastRevision(history)?.status === 'failed' ? 'rollback' : null,
 		avoid: [never, keep],
 	};
@@ -72,18 +72,17 @@ const rollbacks = (facts: Facts, to: number): readonly Option[] => {
 	return [rollbackOption(facts, {
 		to,
 		risk: hooks.length > 0 ? 'high' : 'medium',
-		warning: hooks.length === 0 ? null : `${hookNames(hooks)} ran or may have run: going back does not undo what it did.`,
+		warning: hooks.length === 0 ? null : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 	})];
 };
 
-/** What it means, by which of the two is live and ready. */
 const meaningOf = (newest: number | null, to: number, whole: 'newest' | 'older' | 'neither'): string => ({
-	newest: `All of ${newest} is live and ready by now: leave it. Where it must go back, ${to} is the newest that completed.`,
-	older: `${to}, the newest that completed, is what is live and ready: nothing has to go back. Mend the cause and upgrade.`,
-	neither: `${to} is the newest that completed. Whether to go back or to mend ${newest} depends on what is not ready.`,
+	newest: `Revision ${newest} is now fully applied and ready, so no action is needed. If you must roll back, use revision ${to}, the last successful one.`,
+	older: `Revision ${to}, the last successful one, is running and ready, so no rollback is needed. Fix the cause and upgrade.`,
+	neither: `Revision ${to} is the last successful one. Check what is not ready, then roll back to it or fix revision ${newest}.`,
 }[whole]);
 
-/** The newest failed, and the one below it is none to go back to. */
+/** Warns if the latest revision failed and the previous one, Helm's default rollback target, did not succeed either. */
 const trap = (facts: Facts): Finding | null => {
 	const {history} = facts;
 	const [last, below] = readByHelm(history);
@@ -102,18 +101,18 @@ const trap = (facts: Facts): Finding | null => {
 		row: 'wrong-rollback-target',
 		severity: 'warning',
 		confidence: whole === null || whole === 'unknown' ? 'cannot-tell' : 'likely',
-		title: `${last.revision} failed, and a plain rollback would go to ${below.revision}, which ${below.status === 'failed' ? 'failed too' : 'did not complete'}.`,
+		title: `Revision ${last.revision} failed, and a plain rollback would pick revision ${below.revision}, which ${below.status === 'failed' ? 'also failed' : 'did not complete'}.`,
 		meaning: meaningOf(last.revision, to, whole === 'yes' ? 'newest' : (serves ? 'older' : 'neither')),
 		evidence: [
 			inRecord(last, `failed: ${described(last)}`),
-			...passedOver.map(({revision, why}) => inRecord(revisionByNumber(history, revision), `passed over: ${why}`)),
+			...passedOver.map(({revision, why}) => inRecord(revisionByNumber(history, revision), `skipped as a rollback target: ${why}`)),
 			deployedNow(deployedRevision(history)),
 			...writtenBy(last),
 			...reasonsNotReady(facts),
 			...scoreEvidence(facts),
-			...(facts.drift.known ? [] : [notSeen(`whether the objects of ${last.revision} are live and ready`, 'not read')]),
+			...(facts.drift.known ? [] : [notSeen(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
-		options: [...options, upgradeOption('Mend what is not ready, then run the upgrade again: it works on a failed record.')],
+		options: [...options, upgradeOption('Fix the resources that are not ready, then retry: a failed revision does not block upgrades.')],
 		recommended: whole === 'no' ? best : null,
 		avoid: [never, keep],
 	};
@@ -124,18 +123,17 @@ const judge = (facts: Facts): Finding | null => {
 	return refusal === null ? trap(facts) ?? pruned(facts) : asked(facts, refusal);
 };
 
-/** A rollback goes, or would go, where nobody wants to be. */
 export const wrongRollbackTarget: Row = {
 	id: 'wrong-rollback-target',
-	title: 'A rollback would go to the wrong revision',
+	title: 'Wrong rollback target',
 	severity: 'warning',
 	words: {
-		meaning: 'helm rollback without a number goes to the revision before the last, whatever became of it: after two failures in a row that is a failed one. And by default Helm prunes to ten records before it writes the new one, the target of the rollback included.',
-		impact: 'The service gets a state that never worked, or the revision that was meant is gone: "release has no 2 version".',
-		evidence: 'For each revision how it ended, its chart, and how far live is from it; which records are left; what the rollback said.',
-		safe: 'Name the revision, always: the newest that completed. Roll back with --history-max=0, so that nothing is pruned. Where all of the failed revision is live and ready by now, leave it.',
-		dangerous: 'A rollback without a number after a failure.',
-		sources: ['helm/helm issues 11712 and 1796', 'kubermatic/kubermatic issue 13301', 'pkg/action/rollback.go and pkg/storage/storage.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'Without a revision, helm rollback picks the previous one regardless of its status. After two failures in a row, that is a failed revision. By default Helm also prunes the history to ten revisions, which can delete the target.',
+		impact: 'The release returns to a state that never worked, or the intended revision is missing: "release has no 2 version".',
+		evidence: 'Check each revision\'s outcome and chart, and how closely the live resources match it. See which revisions remain and what the rollback reported.',
+		safe: 'Always specify the last successful revision, and pass --history-max=0 so that nothing is pruned. If the failed revision has since become fully applied and ready, do nothing.',
+		dangerous: 'Running helm rollback without a revision after a failure.',
+		sources: ['helm/helm issues 11712 and 1796', 'kubermatic/kubermatic issue 13301', 'pkg/action/rollback.go and pkg/storage/storage.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };
