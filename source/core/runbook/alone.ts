@@ -5,7 +5,7 @@ import type {Step} from './base.ts';
 import {changesBetween} from './dropped-objects.ts';
 import {sameConfig} from './same-config.ts';
 
-/** What of an upgrade changed, where it was one thing alone. */
+/** The only thing that an upgrade changed, or null if it changed several things or nothing. */
 export type Alone = 'image' | 'values' | 'chart' | null;
 
 const withoutImages = (value: JsonValue): JsonValue => {
@@ -16,7 +16,6 @@ const withoutImages = (value: JsonValue): JsonValue => {
 	return isMapping(value) ? Object.fromEntries(Object.entries(value).filter(([key, inner]) => key !== 'image' || typeof inner !== 'string').map(([key, inner]) => [key, withoutImages(inner)])) : value;
 };
 
-/** Whether the manifests differ, and in images alone. */
 const inImagesAlone = ({before, after}: Step): boolean => {
 	const {created, changed, dropped} = changesBetween(before.release, after.release);
 	if (created.length + dropped.length > 0 || changed.length === 0) {
@@ -31,7 +30,7 @@ const inImagesAlone = ({before, after}: Step): boolean => {
 	});
 };
 
-/** What an upgrade changed, if only one thing: images by whatever way, values under the same chart, or the chart under the same values. */
+/** Classifies an upgrade that changed only images (however they were set), only values, or only the chart. */
 export const changedAlone = (step: Step): Alone => {
 	if (inImagesAlone(step)) {
 		return 'image';

@@ -4,32 +4,32 @@ import type {History, Revision} from '../ledger/types.ts';
 import type {Release} from '../record/types.ts';
 import {rollbackTarget} from './rollback-target.ts';
 
-/** A revision whose body was read. */
 export type Read = {readonly revision: Revision; readonly release: Release};
 
-/** The newest revision and the one that it took the place of. */
+/** The latest revision and the revision it replaced. */
 export type Step = {readonly before: Read; readonly after: Read};
 
-/** A revision with its body; null where the body was not read. */
+/** Pairs a revision with its decoded release. Returns null if the record body was not read. */
 export const readOf = (revision: Revision | null | undefined): Read | null => {
 	const release = revision?.record.decoded?.release ?? null;
 	return revision === null || revision === undefined || release === null ? null : {revision, release};
 };
 
-/** Whether a revision was made by a rollback, which goes back to older values and objects on purpose. */
+/** Whether a rollback created the revision. A rollback restores older values and resources on purpose. */
 export const isRollback = (revision: Revision): boolean => rollbackTarget(revision) !== null || describeText(revision.description).kind === 'rollback-failed';
 
-/** The newest of the older revisions that completed and that `fits`; null where there is none that was read. */
+/** Finds the most recent successful, decoded revision before the latest one that matches `predicate`. */
 export const newestCompleted = (history: History, fits: (read: Read) => boolean = () => true): Read | null => readByHelm(history).slice(1)
 	.filter(({completed}) => completed === true)
 	.map(revision => readOf(revision))
 	.find(read => read !== null && fits(read)) ?? null;
 
 /**
-The last step that an upgrade made: from the newest older revision that completed and that `fits` to the newest one.
-
-Null where the newest is pending, being taken away or made by a rollback, and where a body is missing. Failed revisions in between changed nothing that a release is measured by.
-*/
+ * Pairs the latest revision with the last successful one before it that matches `predicate`. Failed revisions in
+ * between are not a useful baseline and are skipped.
+ *
+ * Returns null if the latest revision is pending, uninstalled or a rollback, or if a record body is missing.
+ */
 export const lastUpgrade = (history: History, fits: (read: Read, after: Read) => boolean = () => true): Step | null => {
 	const last = lastRevision(history);
 	const after = last?.status === 'deployed' || last?.status === 'failed' ? readOf(last) : null;

@@ -18,10 +18,10 @@ import type {Evidence, Facts, Finding} from './types.ts';
 
 const ofRecord = ({history}: Facts): readonly Evidence[] => {
 	const last = lastRevision(history);
-	return last === null ? [] : [inRecord(last, `${last.status ?? 'no status'}: ${described(last)}; nothing of this stands in the records`)];
+	return last === null ? [] : [inRecord(last, `${last.status ?? 'no status'}: ${described(last)}; the release records do not show this problem`)];
 };
 
-/** The namespace goes, and everything in it with it: nothing can be made there any more (seen on 1.37.2). */
+/** Nothing can be created in a terminating namespace (verified on Kubernetes 1.37.2). */
 const byNamespace = (facts: Facts): Finding | null => {
 	const state = leavingNamespace(facts);
 	if (state === null) {
@@ -33,25 +33,25 @@ const byNamespace = (facts: Facts): Finding | null => {
 		row: 'cluster-blocks',
 		severity: 'warning',
 		confidence: 'certain',
-		title: `Namespace ${state.name} is being deleted, and the release with it.`,
-		meaning: 'A deletion cannot be taken back. Until it ends nothing can be created there: every install, upgrade and rollback is refused.',
+		title: `Namespace ${state.name} is being deleted, along with the release.`,
+		meaning: 'The deletion cannot be canceled. Until it finishes, every install, upgrade and rollback in the namespace is rejected.',
 		evidence: [...namespaceEvidence(state), ...leftEvidence(facts), ...ofRecord(facts)],
 		options: [
 			waitOption(
-				holders ? 'whatever handles the finalizers that hold it back at work again: it removes them when it is done' : 'the end of the deletion; kubectl get namespace shows what it waits for',
-				'The deletion ends. What was kept elsewhere stays.',
+				holders ? 'a running controller for each blocking finalizer, which removes the finalizer after cleanup' : 'the deletion to finish; kubectl get namespace shows what it is waiting for',
+				'The deletion finishes. Anything stored outside the namespace remains.',
 			),
-			{...upgradeOption('The release is installed anew, in a namespace of its own again.', 'helm upgrade --install'), needs: 'the deletion ended and the namespace made anew, or another namespace; then the chart and the values, which only you have'},
+			{...upgradeOption('Reinstalls the release in a new namespace.', 'helm upgrade --install'), needs: 'a recreated or different namespace; then your chart and values'},
 		],
 		recommended: holders ? 'wait' : null,
 		avoid: [
-			'Do not strip finalizers, of objects or of the namespace: what they guard outside of the cluster stays behind, and objects may come back with a namespace of the same name.',
-			'Do not roll back: it is refused too, and leaves its record pending where that can still be written.',
+			'Do not remove finalizers from resources or the namespace: external resources are orphaned, and old resources may reappear if the namespace is recreated.',
+			'Do not roll back: it is rejected too, and may leave a pending revision.',
 		],
 	};
 };
 
-/** A webhook that must answer for a stored kind and cannot: nothing is wrong yet, and every write is refused. */
+/** Reports unavailable admission webhooks that match a kind in the manifest. They will reject the next write. */
 const byWebhooks = (facts: Facts): Finding | null => {
 	const silent = silentWebhooksOf(facts);
 	const [first] = silent;
@@ -59,29 +59,32 @@ const byWebhooks = (facts: Facts): Finding | null => {
 		? null
 		: {
 			row: 'cluster-blocks',
-			// Beside a failure or a lock of another cause it is no more than that.
+			// If the release is already failed or locked for another reason, this is only context.
 			severity: lastRevision(facts.history)?.status === 'deployed' ? 'warning' : 'info',
 			confidence: 'certain',
-			title: `${silent.length === 1 ? `Webhook ${first.webhook}` : `${silent.length} webhooks`} must answer before the next write, and nobody is behind ${silent.length === 1 ? 'it' : 'them'}.`,
-			meaning: 'The release itself may be fine. The next upgrade or rollback that writes one of these kinds is refused, and can leave its record failed or pending.',
+			title: `${silent.length === 1 ? `Webhook ${first.webhook} is` : `${silent.length} webhooks are`} unavailable and will block the next write.`,
+			meaning: 'The release itself may be healthy. The next upgrade or rollback that writes one of these kinds will be rejected and may end up failed or pending.',
 			evidence: [...silent.map(webhook => webhookEvidence(webhook)), ...fullQuotasOf(facts).map(quota => quotaEvidence(quota)), ...ofRecord(facts)],
-			options: [waitOption(`the pods behind ${first.service} back, before anything is run`, 'The webhook answers, and writes pass again.')],
+			options: [waitOption(`ready pods behind Service ${first.service} before you run Helm`, 'Writes succeed again once the webhook responds.')],
 			recommended: 'wait',
 			avoid: [
-				'Do not upgrade or roll back before the webhook answers.',
-				'Do not delete webhook configurations of security tools.',
+				'Do not upgrade or roll back until the webhook is available.',
+				'Do not delete the webhook configurations of security tools.',
 			],
 		};
 };
 
-/** A workload of the newest revision whose pods the cluster does not let in, by its controller's own words. */
+/** Finds workloads of the latest revision whose controller reports that pod creation was rejected. */
 const refusedWorkloads = (facts: Facts) => notReady(facts).flatMap(object => {
 	const [, said = null] = (object.health.reason ?? '').split(`${podsRefused}: `);
 	const block = said === null ? null : blockOf(said);
 	return block === null ? [] : [{object, ...block}];
 });
 
-/** Pods that the cluster refuses: Helm applied everything and waits, or has ended well, and the controllers try again and again (seen on 1.37.2 with a quota). */
+/**
+ * Reports pods rejected at admission. Helm has applied everything and is waiting or done, while the controllers keep
+ * retrying (verified on Kubernetes 1.37.2 with a ResourceQuota).
+ */
 const byRefusedPods = (facts: Facts): Finding | null => {
 	const refused = refusedWorkloads(facts);
 	const [first] = refused;
@@ -95,25 +98,25 @@ const byRefusedPods = (facts: Facts): Finding | null => {
 		row: 'cluster-blocks',
 		severity: 'warning',
 		confidence: 'certain',
-		title: `The pods of ${objectName(first.object)}${refused.length === 1 ? '' : ` and ${counted(refused.length - 1, 'other')}`} are not let in: ${first.block}.`,
-		meaning: 'All of it was applied. As long as the cluster refuses, its controller tries again and again; once it does not, the pods come by themselves.',
+		title: `Pods of ${objectName(first.object)}${refused.length === 1 ? '' : ` and ${counted(refused.length - 1, 'other')}`} are rejected: ${first.block}.`,
+		meaning: 'All resources were applied. The controller keeps retrying and creates the pods as soon as the cluster admits them.',
 		evidence: [
 			...refused.map(({object}) => seenAt(`${objectName(object)}: ${whyNotReady(object)}`, object.address)),
 			...fullQuotasOf(facts).map(quota => quotaEvidence(quota)),
 			...(last === null ? [] : [inRecord(last, `${last.status ?? 'no status'}: ${described(last)}`)]),
 		],
 		options: [isFailed
-			? {...upgradeOption('It passes once the pods are let in. Its hooks run again, and edits by hand are put back or refused.'), needs: `${first.mend}; then the chart and the values, which only you have: helm upgrade as your pipeline calls it`}
-			: waitOption(first.mend, 'Its controller makes the pods as soon as they are let in.')],
+			? {...upgradeOption('The upgrade succeeds once the pods are admitted. Hooks run again, and manual edits are reverted or cause conflicts.'), needs: `${first.mend}; then your chart and values: run helm upgrade as your pipeline does`}
+			: waitOption(first.mend, 'The controller creates the pods as soon as they are admitted.')],
 		recommended: isFailed ? 'upgrade' : 'wait',
 		avoid: [
-			'Do not roll back to get past this: new pods meet the same check.',
-			'Do not delete quotas, webhook configurations or policies of others.',
+			'Do not roll back to work around this: new pods face the same admission check.',
+			'Do not delete quotas, webhook configurations or policies that you do not own.',
 		],
 	};
 };
 
-/** Quotas without room stop only what needs more of it. */
+/** An exhausted quota blocks only requests for more of the same resource, so this finding is informational. */
 const byQuotas = (facts: Facts): Finding | null => {
 	const full = fullQuotasOf(facts);
 	const [first] = full;
@@ -123,19 +126,19 @@ const byQuotas = (facts: Facts): Finding | null => {
 			row: 'cluster-blocks',
 			severity: 'info',
 			confidence: 'certain',
-			title: `Quota ${first.quota} has no room for more ${first.resource}.`,
-			meaning: 'What runs goes on. An upgrade or a rollback that needs one more is refused at that object.',
+			title: `ResourceQuota ${first.quota} is exhausted for ${first.resource}.`,
+			meaning: 'Running workloads are not affected. An upgrade or rollback that needs more will be rejected.',
 			evidence: full.map(quota => quotaEvidence(quota)),
 			options: [],
 			recommended: null,
-			avoid: ['Do not roll back to get past a quota: it meets the same one.'],
+			avoid: ['Do not roll back to work around a quota: the same quota applies.'],
 		};
 };
 
-/** What in the cluster stands in the way now, the gravest alone: seen live, before or without any failure in the records. */
+/** Returns the most severe cluster condition that blocks the release now, even if no revision has failed yet. */
 export const blockedLive = (facts: Facts): Finding | null => byNamespace(facts) ?? byRefusedPods(facts) ?? byWebhooks(facts) ?? byQuotas(facts);
 
-/** What a refusal in the records looks like now: what still stands in the way, or that it was looked for and is gone. */
+/** Lists the cluster conditions that still block the release after a recorded failure. */
 export const blockedNow = (facts: Facts): readonly Evidence[] => {
 	const state = leavingNamespace(facts);
 	return [

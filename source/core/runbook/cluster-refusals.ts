@@ -1,15 +1,15 @@
-/** What refused, by its own words (seen on 3.22.0 and 4.3.1), and what would mend it. */
+/** Error pattern, cause and fix for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
 const blocks: ReadonlyArray<readonly [RegExp, string, string]> = [
-	[/exceeded quota|failed quota/iv, 'the quota of the namespace is used up', 'room in the quota: raised, or what fills it taken away'],
-	[/denied the request/iv, 'an admission webhook denied it', 'what the webhook demands, as its text says'],
-	[/failed calling webhook|failed to call webhook|no endpoints available/iv, 'an admission webhook did not answer', 'the pods behind the webhook back'],
-	[/validatingadmissionpolicy/iv, 'an admission policy denied it', 'what the policy demands, as its text says'],
-	[/violates podsecurity/iv, 'the pod security of the namespace denied it', 'pods that meet the level of the namespace'],
-	[/being terminated/iv, 'the namespace is being deleted', 'the namespace back, or another one'],
-	[/no matches for kind|crds? /iv, 'the cluster does not serve a kind', 'the custom resource definitions installed first'],
+	[/exceeded quota|failed quota/iv, 'the namespace quota is exhausted', 'a higher ResourceQuota or lower usage'],
+	[/denied the request/iv, 'an admission webhook denied the request', 'the change that the webhook\'s message asks for'],
+	[/failed calling webhook|failed to call webhook|no endpoints available/iv, 'an admission webhook did not respond', 'ready pods behind the webhook'],
+	[/validatingadmissionpolicy/iv, 'an admission policy denied the request', 'the change that the policy\'s message asks for'],
+	[/violates podsecurity/iv, 'Pod Security admission denied the request', 'pods that meet the namespace\'s Pod Security level'],
+	[/being terminated/iv, 'the namespace is being deleted', 'a recreated or different namespace'],
+	[/no matches for kind|crds? /iv, 'the cluster does not serve a kind', 'the missing CRDs installed'],
 ];
 
-/** What in the cluster refused, and what would mend it, by a refusal's own words; null for words that are no refusal of the cluster. */
+/** Maps an error message to its cause (`block`) and fix (`mend`). Returns null if it is not a cluster rejection. */
 export const blockOf = (text: string): {readonly block: string; readonly mend: string} | null => {
 	const found = blocks.find(([pattern]) => pattern.test(text));
 	return found === undefined ? null : {block: found[1], mend: found[2]};

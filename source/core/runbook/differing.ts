@@ -2,7 +2,6 @@ import {sameValue} from '../record/same-value.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 
-/** So many keys are named; a values file may have hundreds. */
 const most = 12;
 
 const walk = (before: JsonValue, after: JsonValue, path: readonly string[]): ReadonlyArray<readonly string[]> => {
@@ -16,5 +15,8 @@ const walk = (before: JsonValue, after: JsonValue, path: readonly string[]): Rea
 		: [[...path, key]]);
 };
 
-/** Keys in which two tables of values differ, from the outside in, the first dozen: the keys alone, since values may be secrets. */
+/**
+ * Returns the first `maxChangedValuePaths` paths whose values differ. The values are omitted because they may be
+ * secret.
+ */
 export const differing = (before: JsonValue, after: JsonValue): ReadonlyArray<readonly string[]> => walk(before, after, []).slice(0, most);

@@ -3,10 +3,10 @@ import {splitManifest} from '../manifest/split.ts';
 import {compareManifests, type ManifestChanges} from '../manifest/compare-manifests.ts';
 import type {Release} from '../record/types.ts';
 
-// Several rows ask for the same manifests, and a release that was read never changes
+// Several rules parse the same manifests, and a decoded release is immutable.
 const placed = new WeakMap<Release, readonly ManifestObject[]>();
 
-/** The objects of a stored manifest, placed without a cluster. Cached per release. */
+/** Parses the resources of a stored manifest without API discovery. Cached per release. */
 export function objectsOf(release: Release): readonly ManifestObject[] {
 	const before = placed.get(release);
 	if (before !== undefined) {
@@ -21,7 +21,7 @@ export function objectsOf(release: Release): readonly ManifestObject[] {
 
 const compared = new WeakMap<Release, WeakMap<Release, ManifestChanges>>();
 
-/** How the objects of two stored manifests relate. */
+/** Compares the manifests of two releases. Cached per pair. */
 export const changesBetween = (before: Release, after: Release): ManifestChanges => {
 	const ofBefore = compared.get(before) ?? new WeakMap<Release, ManifestChanges>();
 	const changes = ofBefore.get(after) ?? compareManifests(objectsOf(before), objectsOf(after));
@@ -29,14 +29,14 @@ export const changesBetween = (before: Release, after: Release): ManifestChanges
 	return changes;
 };
 
-/** A name without its last part, which a hash or a number may be: `web-config-5f7c` and `web-config-9a1b` are one thing under two names. */
+/** Drops the last name segment, often a hash, so that `web-config-5f7c` and `web-config-9a1b` compare equal. */
 const stem = (name: string): string => name.replace(/-[0-9a-z]+$/v, '');
 
-/** Whether another object takes a dropped one's place: of its kind under a name that differs in the last part alone, or of its name under another group. */
+/** Whether a new resource of the same kind replaces a dropped one, under another name suffix or API group. */
 const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean => created.some(({kind, name}) =>
 	kind === dropped.kind && (name === dropped.name || (name.includes('-') && dropped.name.includes('-') && stem(name) === stem(dropped.name))));
 
-/** Objects that the later manifest has no more, nor anything in their place. */
+/** Finds resources that the later manifest dropped without a replacement. */
 export const vanished = (before: Release, after: Release): readonly ManifestObject[] => {
 	const {dropped, created} = changesBetween(before, after);
 	return dropped.filter(object => !isReplaced(object, created));

@@ -2,10 +2,10 @@ import {finalizer} from '../plan/repair/finalizer/finalizer.ts';
 import {repairOption} from './options.ts';
 import type {Facts, Option} from './types.ts';
 
-/** Objects told one by one; the others come up when these are gone. */
+/** Further resources are offered once these have been deleted. */
 const most = 3;
 
-/** Taking finalizers off objects that wait for them: never recommended, as whether their controllers are gone is not known here. */
+/** Offers to remove finalizers. This is never recommended, because their controllers may still be running. */
 export const finalizerOptions = (facts: Facts): readonly Option[] => finalizer.offers(facts).slice(0, most).map(({title, effect, more, risk}) => repairOption(facts, {
 	fix: 'finalizer',
 	more,
@@ -13,5 +13,5 @@ export const finalizerOptions = (facts: Facts): readonly Option[] => finalizer.o
 	effect,
 	revision: null,
 	risk,
-	undo: 'None: what goes does not come back.',
+	undo: 'None: deleted resources cannot be restored.',
 }));

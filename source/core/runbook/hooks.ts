@@ -6,10 +6,12 @@ import {rollbackTarget} from './rollback-target.ts';
 const started = ({lastRun}: Hook): boolean => lastRun.startedAt !== null || lastRun.phase === 'Running';
 
 /**
-The hooks of an event that a revision started, as its record shows.
-
-Helm stores the start before it creates the hook, and the end only with its next write, so a start without an end means: ran, failed, or still runs. A rollback's record comes with the runs of its target, which count for nothing (seen on both majors).
-*/
+ * Returns the hooks for the given events that a revision started, according to its record.
+ *
+ * Helm stores the start time before it creates a hook, but the end time only with its next write. A hook without an end
+ * time may have succeeded, failed or still be running. A rollback copies the hook runs of its target, so those are
+ * ignored (verified on Helm 3 and 4).
+ */
 export const startedHooks = (history: History, revision: Revision, events: readonly string[]): readonly Hook[] => {
 	const target = rollbackTarget(revision);
 	const copied = target === null ? [] : revisionByNumber(history, target)?.record.decoded?.release?.hooks ?? [];
@@ -18,8 +20,8 @@ export const startedHooks = (history: History, revision: Revision, events: reado
 	return (revision.record.decoded?.release?.hooks ?? []).filter(hook => hook.events.some(event => events.includes(event)) && started(hook) && !isCopied(hook));
 };
 
-/** The hooks among them whose end is not stored: failed, cut off, or still at work. */
+/** Keeps the hooks with no recorded completion: failed, interrupted or still running. */
 export const openHooks = (hooks: readonly Hook[]): readonly Hook[] => hooks.filter(({lastRun}) => lastRun.completedAt === null || lastRun.phase === 'Running' || lastRun.phase === 'Unknown');
 
-/** `Job/migrate and Job/seed`. */
+/** Example: `Job/migrate and Job/seed`. */
 export const hookNames = (hooks: readonly Hook[]): string => hooks.map(({kind, name}) => `${kind}/${name}`).join(' and ');

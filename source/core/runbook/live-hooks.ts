@@ -10,7 +10,7 @@ const phaseOutcomes: Readonly<Record<string, LiveHook['outcome']>> = {
 	Pending: 'running', Running: 'running', Succeeded: 'succeeded', Failed: 'failed',
 };
 
-/** What became of a hook, by its live object. Helm waits for Jobs and Pods; any other kind is done as soon as it is there (both majors). */
+/** Helm 3 and 4 wait for Job and Pod hooks. A hook of any other kind succeeds as soon as it exists. */
 export const liveOutcome = (live: JsonValue): LiveHook['outcome'] => {
 	if (!isApiObject(live)) {
 		return 'unknown';
@@ -33,28 +33,31 @@ export const liveOutcome = (live: JsonValue): LiveHook['outcome'] => {
 	}
 };
 
-/** When the server made a live object, milliseconds since the epoch. */
+/** Returns `metadata.creationTimestamp` in milliseconds since the epoch. */
 export const createdOf = (live: JsonValue): number | null => isApiObject(live) ? millisecondsOf(filledTextAt(objectAt(live, 'metadata'), 'creationTimestamp')) : null;
 
-/** How the post hooks of a pending operation stand, the worst first. */
+/** The status of a pending operation's post hooks, worst first. `open` means that one has not finished successfully. */
 export type PostHooks = 'open' | 'unknown' | 'done' | 'none';
 
-/** The operation that a pending record is of, as its hooks name it. */
+/** Returns the operation as hook events name it: `upgrade` for `pending-upgrade`. */
 export const operationOf = ({status}: Pick<Revision, 'status'>): string => (status ?? '').replace(/^pending-/v, '');
 
 type Run = {
 	readonly live: LiveHook | undefined;
-	/** When the server made the pending record. */
+	/** The creation time of the pending record. */
 	readonly since: number | null;
-	/** Whether the record says that this run started it. */
+	/** Whether the record shows that this operation started the hook. */
 	readonly started: boolean;
-	/** Whether the same hook runs before the operation, too: its object may be of that run. */
+	/** Whether the hook is also a pre hook, in which case the live resource may come from that run. */
 	readonly twice: boolean;
 };
 
 const survives = ({deletePolicies: policies}: Hook): boolean => !policies.includes('hook-succeeded') || policies.includes('hook-failed');
 
-/** One hook's standing: its live object goes before the record, if it is of this run; a policy that deletes what succeeded, and not what failed, explains an object that is gone. */
+/**
+ * A live resource from this run takes precedence over the record. A missing resource implies success only if the delete
+ * policy includes `hook-succeeded` but not `hook-failed`.
+ */
 const standingOf = (hook: Hook, {live, since, started, twice}: Run): Exclude<PostHooks, 'none'> => {
 	if (live === undefined || live.outcome === 'unknown') {
 		return 'unknown';
@@ -69,10 +72,11 @@ const standingOf = (hook: Hook, {live, since, started, twice}: Run): Exclude<Pos
 };
 
 /**
-Whether the post hooks of a pending revision are done, by their live objects.
-
-The record alone cannot say it: Helm stores a hook's end only with its next write (both majors). A hook object that is older than the record is of an earlier run. A hook that never ran is open.
-*/
+ * Determines from live resources whether the post hooks of a pending revision finished.
+ *
+ * The record is not enough, because Helm 3 and 4 store a hook's end time only with their next write. A resource older
+ * than the record comes from an earlier run. A hook that never ran counts as `open`.
+ */
 export const postHooksOf = (history: History, pending: Revision, live: readonly LiveHook[]): PostHooks => {
 	const since = millisecondsOf(pending.record.object.createdAt);
 	const operation = operationOf(pending);

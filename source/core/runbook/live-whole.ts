@@ -9,28 +9,29 @@ import type {Facts} from './types.ts';
 
 type Live = Pick<Facts, 'drift' | 'health'> & Partial<Pick<Facts, 'apis'>>;
 
-/** The score of a revision; null where live was not read, or not against it. */
+/** Returns null if the revision was not compared with live resources. */
 export const scoreOf = ({drift}: Pick<Facts, 'drift'>, revision: number | null): MatchScore | null => drift.known ? drift.value.scores.find(score => score.revision === revision) ?? null : null;
 
-/** The rights that were missing, as they stand in brackets behind a statement. */
 const missingRights = ({drift, health}: Live): string => {
 	const verbs = [
 		...[drift, health].map(fact => fact.known ? null : fact.verb ?? null),
 		...(drift.known ? drift.value.report.unknown.map(({verb}) => verb) : []),
 	].filter(verb => verb !== null);
-	return verbs.length === 0 ? '' : ` (missing rights: ${[...new Set(verbs)].join(', ')})`;
+	return verbs.length === 0 ? '' : ` (missing permissions: ${[...new Set(verbs)].join(', ')})`;
 };
 
 const unread = (revision: number | null, live: Live): LiveWhole => ({
 	whole: 'unknown',
-	why: `Live objects could not all be read${missingRights(live)}: whether everything of ${revision} is live and ready decides between completing it and going back. Somebody who may read them can settle it.`,
+	why: `Some live resources could not be read${missingRights(live)}. Ask someone with access whether revision ${revision} is fully applied and ready, then mark it deployed or roll back.`,
 });
 
 /**
-Whether everything that the last revision holds is live, ready and done, for the verdict on its lock; null where nobody looked.
-
-Live objects that could not be read matter only where nothing that was read speaks against it. A manifest that the API server can build no more is never whole: what is live of it was applied by something else, and a record that says so blocks the next upgrade.
-*/
+ * Checks whether the latest revision is fully applied and ready and its hooks finished, as input to the lock verdict.
+ * Returns null if live resources were not requested.
+ *
+ * Unreadable resources matter only if everything else is complete. A manifest with a removed API never counts as
+ * complete: something else applied those resources, and marking it deployed would block the next upgrade.
+ */
 export const liveWhole = (history: History, {drift, health, apis = notAsked}: Live): LiveWhole | null => {
 	const last = lastRevision(history);
 	if (last === null || (!drift.known && drift.why === 'not-asked')) {
@@ -58,6 +59,6 @@ export const liveWhole = (history: History, {drift, health, apis = notAsked}: Li
 	return score.whole === 'yes' && hooks !== 'unknown'
 		? {whole: 'yes', why: null}
 		: (score.whole === 'yes'
-			? {whole: 'unknown', why: `Everything of ${last.revision} is live and ready, and whether its post-${operationOf(last)} hooks ran is not known: their live objects are gone or could not be read. Whoever knows what they do can settle it.`}
+			? {whole: 'unknown', why: `All resources of revision ${last.revision} are applied and ready, but its post-${operationOf(last)} hooks were deleted or could not be read. Check manually whether they ran.`}
 			: unread(last.revision, {drift, health}));
 };

@@ -8,29 +8,32 @@ import {hookEvidence, liveEvidence} from './live-evidence.ts';
 import {signsOf} from './lock-facts.ts';
 import type {Confidence, Evidence, Facts} from './types.ts';
 
-/** How sure a finding about a lock is: a person's word makes it certain, and a pod of its client that is seen ended; age alone, and that nothing moves, likely. */
+/**
+ * A stale lock is `certain` if the user passed `--client-dead` or the client's pod has terminated. Age and inactivity
+ * only make it `likely`.
+ */
 export const lockConfidence = (lock: Lock, facts: Facts): Confidence => lock.verdict === 'cannot-tell' ? 'cannot-tell' : (facts.clientDead === null && signsOf(facts).ended === null ? 'likely' : 'certain');
 
-/** How the reasons begin that say why nothing can be told from live objects. */
-const undecided = /^(?:Live objects could not|Everything of |(?:What time it is|When the server made it) )/v;
+/** Matches the lock reasons that explain an inconclusive verdict. */
+const undecided = /^(?:Some live resources could not|All resources of revision |(?:What time it is|When the server made it) )/v;
 
-/** Those of them that concern live objects, and not the age. */
-const undecidedByWork = /^(?:Live objects could not|Everything of )/v;
+/** Matches the inconclusive reasons that concern live resources rather than the lock's age. */
+const undecidedByWork = /^(?:Some live resources could not|All resources of revision )/v;
 
-/** Whether a lock is old enough, and only what is live leaves its verdict open. */
+/** Whether the lock is old enough to be stale, but unknown live state prevents a verdict. */
 export const isUndecidedByWork = ({verdict, reasons}: Lock): boolean => verdict === 'cannot-tell' && reasons.some(reason => undecidedByWork.test(reason));
 
-/** Evidence that every lock has: how old, whose word, what Helm takes as deployed, which hooks ran, and what nobody looked at. */
+/** Builds the evidence shared by all lock findings: age, deployed revision, hooks, live state and client activity. */
 export const lockEvidence = (facts: Facts, lock: Lock, pending: Revision): readonly Evidence[] => {
 	const hooks = startedHooks(facts.history, pending, ['pre-install', 'post-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback', 'post-rollback']);
 	const superseded = supersededByPending(facts.history, pending);
 	return [
 		statusFor(pending, facts),
-		...(facts.clientDead === null ? [] : [seenAt(`its client is dead: ${facts.clientDead}`, 'your word')]),
+		...(facts.clientDead === null ? [] : [seenAt(`the Helm client is no longer running: ${facts.clientDead}`, 'stated by you')]),
 		...lock.reasons.filter(reason => reason.startsWith('Helm does not read') || undecided.test(reason)).map(what => inRecord(null, what)),
 		deployedNow(deployedRevision(facts.history)),
-		...(superseded === null ? [] : [inRecord(superseded, `superseded after ${pending.revision} was created: an upgrade does that once all is applied and ready`)]),
-		...(hooks.length === 0 ? [] : [inRecord(pending, `hooks started, their end is not stored: ${hookNames(hooks)}`)]),
+		...(superseded === null ? [] : [inRecord(superseded, `superseded after revision ${pending.revision} was created, which Helm does only once everything is applied and ready`)]),
+		...(hooks.length === 0 ? [] : [inRecord(pending, `hooks started with no recorded completion: ${hookNames(hooks)}`)]),
 		...writtenBy(pending),
 		...liveEvidence(facts),
 		...hookEvidence(facts, pending),

@@ -4,21 +4,21 @@ import {valueAt} from '../drift/fields/steps.ts';
 import {computedValues} from '../record/computed-values.ts';
 import type {JsonValue, Release} from '../record/types.ts';
 
-/** A value of the user's that is gone: its keys from the outside in. Values may be secrets. */
+/** A user-supplied value that a later revision no longer sets. It may be secret. */
 export type LostValue = {
 	readonly path: readonly string[];
-	/** What the user had given. */
+	/** The value that the user supplied. */
 	readonly before: JsonValue;
-	/** What the release computes in its place, which is the chart's default; null where the chart has none. */
+	/** The chart default that now applies, or null if there is none. */
 	readonly after: {readonly value: JsonValue} | null;
 };
 
-/** Keys that hold no table, or an empty one, with the way to each. */
+/** Lists the paths of all leaf values. An empty map counts as a leaf. */
 const leavesOf = (value: JsonValue, path: readonly string[]): ReadonlyArray<readonly string[]> => isMapping(value) && Object.keys(value).length > 0
 	? Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key]))
 	: [path];
 
-/** The way to a table: its key, and the way to the table around it. Joined only where something is gone, since most tables lack nothing and may stand deep. */
+/** A path as a linked list. Maps can be deeply nested and rarely lose keys, so the array is built only when needed. */
 type Way = {readonly key: string; readonly above: Way | null};
 
 const joined = (way: Way | null): readonly string[] => {
@@ -30,7 +30,7 @@ const joined = (way: Way | null): readonly string[] => {
 	return path.toReversed();
 };
 
-/** Keys that one table gives and the other does not. What the other holds as something else than a table it holds on purpose. */
+/** Collects the paths that `before` sets and `after` omits. Replacing a map with another type counts as intentional. */
 const gone = (before: JsonValue, after: JsonValue, above: Way | null, paths: Array<readonly string[]>): void => {
 	if (!isMapping(before) || !isMapping(after)) {
 		return;
@@ -45,22 +45,22 @@ const gone = (before: JsonValue, after: JsonValue, above: Way | null, paths: Arr
 	}
 };
 
-/** Whether the chart itself has dropped a key, or a table around it: it was among the older defaults and is not among the newer. */
+/** Whether the newer chart removed the key, or one of its parents, from its default values. */
 const isDropped = (path: readonly string[], before: Release, after: Release): boolean => path.some((_, index) => {
 	const head = path.slice(0, index + 1);
 	return valueAt(before.chartValues, head) !== null && valueAt(after.chartValues, head) === null;
 });
 
 /**
-The user's values of one revision that the later one was not given, in the order of the earlier, as far as the release computes something else without them.
-
-A key whose value is the chart's default anyway is no loss, nor is one that the newer chart no longer has.
-*/
+ * Finds the user-supplied values that the later revision omits, in their original order.
+ *
+ * A key is not reported if its computed value is unchanged or the newer chart no longer has it.
+ */
 export const lostValues = (before: Release, after: Release): readonly LostValue[] => {
 	const paths: Array<readonly string[]> = [];
 	gone(before.config, after.config, null, paths);
 	if (paths.length === 0) {
-		return []; // Most often; computing all values of a large chart takes long
+		return []; // The common case. Computing all values of a large chart is slow.
 	}
 
 	const [had, have] = [computedValues(before), computedValues(after)];

@@ -5,7 +5,6 @@ import {nameClass} from '../redact/secret-names.ts';
 import {counted} from '../text/plural.ts';
 import type {LostValue} from './lost-values.ts';
 
-/** Characters of a text that a sentence can hold. */
 const most = 60;
 
 const isPlain = (text: string): boolean => text.length <= most && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-.\/:@_]*$/v.test(text);
@@ -18,27 +17,30 @@ const textInWords = (text: string): string | null => {
 	return text.length > most || text.includes('\n') ? null : JSON.stringify(text);
 };
 
-/** A value as a sentence says it; null where it is too long for one. */
+/** Formats a value for use in a sentence. Returns null if it is too long. */
 const inWords = (value: JsonValue): string | null => {
 	if (isMapping(value)) {
-		return Object.keys(value).length === 0 ? 'an empty table' : `a table of ${counted(Object.keys(value).length, 'key')}`;
+		return Object.keys(value).length === 0 ? 'an empty map' : `a map with ${counted(Object.keys(value).length, 'key')}`;
 	}
 
 	if (isList(value)) {
-		return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
+		return value.length === 0 ? 'an empty list' : `a list of ${counted(value.length, 'item')}`;
 	}
 
 	return typeof value === 'string' ? textInWords(value) : String(value);
 };
 
-/** Whether a key on the way says that the value is nobody else's business: then it is not told, whatever the redactor would make of it. */
+/** Whether any key in the path looks sensitive. Such values are never printed, regardless of the redactor. */
 const isSecret = (path: LostValue['path']): boolean => path.some(key => nameClass(key) !== 'none');
 
-/** What a lost value was and what stands in its place, as far as it may be told and fits a sentence: `replicas: 3 in 4; not given in 5, where it is 1, the chart's default`. */
+/**
+ * Example: `replicas: 3 in revision 4; not set in revision 5, so the chart default 1 applies`. Sensitive and long
+ * values are omitted.
+ */
 export const lostInWords = ({path, before, after}: LostValue, given: number | null, missing: number | null): string => {
 	const hidden = isSecret(path);
 	const [old, now] = [hidden ? null : inWords(before), hidden || after === null ? null : inWords(after.value)];
-	const was = old === null ? `given in ${given}` : `${old} in ${given}`;
-	const is = after === null ? 'where it has no value, as the chart has no default' : (now === null ? 'where the chart\'s default counts' : `where it is ${now}, the chart's default`);
-	return `${printPath(path)}: ${was}; not given in ${missing}, ${is}`;
+	const was = old === null ? `set in revision ${given}` : `${old} in revision ${given}`;
+	const is = after === null ? 'and the chart has no default' : (now === null ? 'so the chart default applies' : `so the chart default ${now} applies`);
+	return `${printPath(path)}: ${was}; not set in revision ${missing}, ${is}`;
 };

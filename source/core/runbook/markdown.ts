@@ -3,18 +3,18 @@ import type {Row} from './types.ts';
 
 const cell = (text: string): string => text.replaceAll('|', String.raw`\|`).split('\n').map(line => line.trim()).join(' ');
 
-/** A table of Markdown. Cells hold Markdown of their own; line breaks and bars in them are taken care of. */
+/** Cells may contain Markdown. Pipes are escaped and line breaks become spaces. */
 export const markdownTable = (head: readonly string[], body: ReadonlyArray<readonly string[]>): string => [head, head.map(() => '---'), ...body]
 	.map(line => `| ${line.map(text => cell(text)).join(' | ')} |`)
 	.join('\n');
 
-/** The runbook as a table of Markdown; the readme holds the same. */
+/** Formats the rule index as a Markdown table. The documentation includes the same table. */
 export const rowsMarkdown = (rows: readonly Row[], notes: TeamNotes): string => markdownTable(
-	['row', 'severity', 'situation', ...notes.size === 0 ? [] : ['your team']],
+	['rule', 'severity', 'situation', ...notes.size === 0 ? [] : ['team notes']],
 	rows.map(({id, severity, title}) => [`\`${id}\``, severity, title, ...notes.size === 0 ? [] : [notes.get(id)?.note ?? '']]),
 );
 
-/** A fence that no line of the text can close. */
+/** Wraps lines in a code fence that is longer than any run of backticks they contain. */
 const fenced = (lines: readonly string[]): string => {
 	const longest = Math.max(2, ...lines.flatMap(line => line.matchAll(/`+/gv).map(([ticks]) => ticks.length).toArray()));
 	const fence = '`'.repeat(longest + 1);
@@ -22,27 +22,27 @@ const fenced = (lines: readonly string[]): string => {
 };
 
 const noteMarkdown = ({note, links, commands}: TeamNote): readonly string[] => [
-	'## From your team',
+	'## Team notes',
 	...note === null ? [] : [note],
 	...links.length === 0 ? [] : [links.map(link => `- <${link}>`).join('\n')],
 	...commands.length === 0 ? [] : [fenced(commands)],
 ];
 
-/** A row of the runbook as a page of Markdown, with what the team has to say on it. */
+/** Formats a rule's runbook page, including the team's notes. */
 export const rowMarkdown = ({id, severity, title, words}: Row, note: TeamNote | null): string => [
 	`# ${title}`,
 	`\`${id}\`, ${severity}`,
 	...note === null ? [] : noteMarkdown(note),
-	'## What it means',
+	'## Meaning',
 	words.meaning,
-	'## What it does',
+	'## Impact',
 	words.impact,
-	'## What to look for',
+	'## Diagnosis',
 	words.evidence,
-	'## What is safe',
+	'## Mitigation',
 	words.safe,
-	'## What is dangerous',
+	'## Avoid',
 	words.dangerous,
-	'## Where this is from',
+	'## Sources',
 	words.sources.map(source => `- ${source}`).join('\n'),
 ].join('\n\n');

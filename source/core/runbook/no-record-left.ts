@@ -8,16 +8,15 @@ import {objectsInWords} from './taken.ts';
 import {seenAt} from './evidence.ts';
 import type {Evidence, Facts, Finding} from './types.ts';
 
-/** The most objects that are told one by one. */
 const most = 8;
 
-/** What is left of a release that has no record; none where records are, or nobody looked. */
+/** Returns the live resources of a release that has no records. Empty if records exist or the cluster was not read. */
 export const remainsOf = ({history, remains}: Facts): readonly MarkedObject[] => history.revisions.length === 0 && remains.known ? remains.value : [];
 
 const listed = (objects: readonly MarkedObject[], release: string): readonly Evidence[] => [
-	...objects.slice(0, most).map(({address, kind, name, keep}): Evidence => seenAt(`${kind}/${name} is there with the marks of ${release}${keep ? ', and the policy to keep it' : ''}`, address)),
+	...objects.slice(0, most).map(({address, kind, name, keep}): Evidence => seenAt(`${kind}/${name} exists with ownership metadata for ${release}${keep ? ' and resource-policy: keep' : ''}`, address)),
 	...(objects.length > most
-		? [seenAt(`${objects.length - most} more objects carry them`, 'live objects')]
+		? [seenAt(`${objects.length - most} more resources have the same ownership metadata`, 'live resources')]
 		: []),
 ];
 
@@ -25,7 +24,10 @@ const noRecord = ({release}: Facts): Evidence => seenAt(`Helm finds no record of
 
 const installAnew = (title: string, needs: string, effect: string): ReturnType<typeof upgradeOption> => ({...upgradeOption(effect, 'helm upgrade --install'), title, needs});
 
-/** Objects without any record, and none of them on its way out: the records were deleted, or are kept elsewhere. */
+/**
+ * Reports resources without release records, none of them terminating. The records were deleted or are stored
+ * elsewhere.
+ */
 export const recordsGone = (facts: Facts): Finding | null => {
 	const objects = remainsOf(facts);
 	if (objects.length === 0 || leavingOwned(facts).length > 0) {
@@ -34,38 +36,41 @@ export const recordsGone = (facts: Facts): Finding | null => {
 
 	const {name} = facts.release;
 	const kept = objects.every(({keep}) => keep);
-	const count = objects.length === 1 ? '1 object carries its marks' : `${objects.length} objects carry its marks`;
+	const count = objects.length === 1 ? '1 of its resources still exists' : `${objects.length} of its resources still exist`;
 	return {
 		row: 'history-hole',
 		severity: kept ? 'info' : 'warning',
 		confidence: kept ? 'likely' : 'certain',
-		title: `No record of ${name} is left, and ${count}.`,
+		title: `${name} has no release records, but ${count}.`,
 		meaning: kept
-			? 'All of them have the policy to keep them: an uninstall may have left them on purpose.'
-			: 'They run on, and Helm knows nothing of them: upgrade and rollback end with "release: not found". An uninstall would have taken them along.',
+			? 'All have helm.sh/resource-policy: keep, so an uninstall may have left them on purpose.'
+			: 'The resources keep running, but Helm no longer tracks them: upgrade and rollback fail with "release: not found". An uninstall would have deleted them.',
 		evidence: [noRecord(facts), ...listed(objects, name), ...elsewhereEvidence(facts)],
 		options: [
-			installAnew('Install again over what is there', `the chart and the values, which only you have: helm upgrade --install under the same name and namespace. Its objects should be those that are listed here: ${objectsInWords(objects)}`, 'Helm takes what carries its marks without being asked, puts the chart\'s content in, and starts at revision 1. What the chart does not make stays, unlisted.'),
+			installAnew('Reinstall over the existing resources', `your chart and values: run helm upgrade --install with the same name and namespace. The chart should render these resources: ${objectsInWords(objects)}`, 'Helm adopts the resources that have its ownership metadata, applies the chart and starts at revision 1. Resources not in the chart remain untracked.'),
 			{
 				id: 'repair',
-				title: 'Put the records back',
+				title: 'Restore the release records',
 				risk: 'medium',
 				command: null,
-				needs: 'exact copies of the records from a backup, type, labels and name as they were, the newest among them',
-				effect: 'Helm has its history again, and nothing live changes.',
-				undo: 'The copies are deleted again, as long as nothing newer was written.',
+				needs: 'a backup of the records, including the latest, with their original type, labels and names',
+				effect: 'Restores the release history. Live resources do not change.',
+				undo: 'Delete the restored records, unless a newer revision exists.',
 				revision: null,
 			},
 		],
 		recommended: kept ? null : 'upgrade',
 		avoid: [
-			'Do not make a record from that of another release: body, labels and name must all fit.',
-			'Do not delete the objects to start clean: claims go with their data.',
+			'Do not copy a record from another release: its body, labels and name must all match.',
+			'Do not delete the resources to start over: deleting PVCs loses their data.',
 		],
 	};
 };
 
-/** Objects without any record that are on their way out: an uninstall that waited takes its record away when it times out (seen on 3.22.0 and 4.3.1). */
+/**
+ * Reports terminating resources without release records. `helm uninstall --wait` deletes the records even if it times
+ * out (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const uninstallHangs = (facts: Facts): Finding | null => {
 	const going = facts.history.revisions.length === 0 ? leavingOwned(facts) : [];
 	if (going.length === 0) {
@@ -75,23 +80,23 @@ export const uninstallHangs = (facts: Facts): Finding | null => {
 	const {name} = facts.release;
 	const staying = remainsOf(facts).filter(({leaving}) => leaving === null);
 	const finalizers = finalizersOf(going);
-	const holders = finalizers.length === 0 ? 'nothing that was seen' : joinAnd(finalizers);
+	const holders = finalizers.length === 0 ? 'an unknown finalizer' : joinAnd(finalizers);
 	return {
 		row: 'uninstall-stuck',
 		severity: 'critical',
 		confidence: 'certain',
-		title: `${name} was uninstalled, and ${going.length === 1 ? '1 object' : `${going.length} objects`} of it cannot go: ${going.length === 1 ? 'it is' : 'they are'} held by ${holders}.`,
-		meaning: 'Helm has no record of it any more and will not try again. A deletion cannot be taken back; it ends when the last finalizer is gone.',
+		title: `${name} was uninstalled, but ${going.length === 1 ? '1 resource is' : `${going.length} resources are`} stuck terminating${finalizers.length === 0 ? '' : ` on ${holders}`}.`,
+		meaning: 'Helm has deleted the release records and will not retry. The deletion cannot be canceled; it finishes when the last finalizer is removed.',
 		evidence: [noRecord(facts), ...leftEvidence(facts), ...listed(staying, name), ...elsewhereEvidence(facts)],
 		options: [
-			waitOption(holderAtWork(holders), 'The objects go, and the name is free of them.'),
+			waitOption(holderAtWork(holders), 'The resources are deleted, and the release name can be reused.'),
 			...finalizerOptions(facts),
-			installAnew('Install again once they are gone', 'the objects gone; then the chart and the values, which only you have: helm upgrade --install as your pipeline calls it', 'A fresh history. An install before they are gone takes an object that then vanishes.'),
+			installAnew('Reinstall after the deletion', 'the deletion to finish; then your chart and values: run helm upgrade --install as your pipeline does', 'Starts a new history. An earlier install would adopt resources that are about to be deleted.'),
 		],
 		recommended: finalizers.length === 0 ? null : 'wait',
 		avoid: [
-			'Do not strip finalizers: what they guard outside of the cluster stays behind.',
-			'Do not install before the objects are gone: Helm takes them, and they go all the same.',
+			'Do not remove finalizers: the external resources they protect would be orphaned.',
+			'Do not install until the deletion finishes: Helm adopts the resources, but they are still deleted.',
 		],
 	};
 };

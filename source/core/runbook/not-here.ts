@@ -6,10 +6,11 @@ import {upgradeOption} from './options.ts';
 import type {Facts, Finding} from './types.ts';
 
 /**
-The finding where a log says that nothing is deployed, or found, and no record of the name is here.
-
-Helm says the same for a wrong namespace, context or storage driver (seen on 3.22.0 and 4.3.1), so the same name elsewhere comes first: installing here would make a second one. Null where there are records, where objects of it are left, or where no log says so.
-*/
+ * Handles a log that reports a missing release when the release has neither records nor resources here.
+ *
+ * Helm prints the same error for a wrong namespace, context or storage driver (verified on Helm 3.22.0 and 4.3.1). A
+ * release of the same name elsewhere is therefore reported first, because installing here would duplicate it.
+ */
 export const notHere = (facts: Facts): Finding | null => {
 	const {history, release, elsewhere, remains} = facts;
 	const said = logFault(facts, 'no-deployed-release', 'history-hole');
@@ -24,36 +25,37 @@ export const notHere = (facts: Facts): Finding | null => {
 		row: 'no-deployed-release',
 		severity: 'critical',
 		confidence: elsewhere.known ? 'likely' : 'cannot-tell',
-		title: found ? `There is no ${what}; there is one elsewhere.` : `There is no ${what}: nothing to upgrade.`,
+		title: found ? `There is no ${what}, but one exists elsewhere.` : `There is no ${what}: nothing to upgrade.`,
 		meaning: found
-			? `It is in ${placesInWords(facts)}: whoever ran this looked in the wrong place.`
-			: (elsewhere.known ? 'It was never installed here, its records were deleted, or they are kept by another driver.' : 'Whether it is in another namespace cannot be told with these rights.'),
+			? `The release is in ${placesInWords(facts)}: the command used the wrong namespace or storage driver.`
+			: (elsewhere.known ? 'It was never installed here, its records were deleted, or it uses another storage driver.' : 'Other namespaces could not be checked with your permissions.'),
 		evidence: [
 			seenAt(`failed: ${firstLine(said.text)}`, lineOf(facts, said)),
 			...elsewhereEvidence(facts),
-			notSeen('records of another storage driver, or in another cluster', 'not read'),
+			notSeen('records in other storage drivers or clusters', 'not read'),
 		],
 		options: [found
 			? {
-				...upgradeOption('The release that is there is upgraded, and nothing is installed twice.'),
-				title: 'Upgrade it where it is',
-				needs: 'the namespace, context and driver in which it is; then the chart and the values, which only you have',
+				...upgradeOption('Upgrades the existing release instead of installing a duplicate.'),
+				title: 'Upgrade the existing release',
+				needs: 'the release\'s namespace, context and storage driver; then your chart and values',
 			}
 			: {
-				...upgradeOption('Helm installs it here as a first revision.', 'helm upgrade --install'),
-				needs: 'to be sure that this is the right namespace, context and HELM_DRIVER; then the chart and the values, which only you have: helm upgrade --install',
+				...upgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
+				needs: 'confirmation that the namespace, context and HELM_DRIVER are correct; then your chart and values: run helm upgrade --install',
 			}],
 		recommended: null,
 		avoid: [
-			'Do not run upgrade --install here before it is known where the release is: it would be installed twice.',
-			'Do not uninstall anything to tidy up.',
+			'Do not run upgrade --install here until you have located the release: it would install a duplicate.',
+			'Do not uninstall anything to clean up.',
 		],
 	};
 };
 
 /**
-The finding where a log says that nothing is deployed, and here something is: it was run in another namespace, context or with another driver. Null where nothing is deployed here, or no log says so.
-*/
+ * Handles a log that reports no deployed release although one is deployed here. The command must have used another
+ * namespace, context or storage driver.
+ */
 export const ranElsewhere = (facts: Facts): Finding | null => {
 	const said = logFault(facts, 'no-deployed-release');
 	const last = lastRevision(facts.history);
@@ -65,20 +67,20 @@ export const ranElsewhere = (facts: Facts): Finding | null => {
 		row: 'no-deployed-release',
 		severity: 'warning',
 		confidence: 'likely',
-		title: `${last.revision} is deployed here: what the log tells of was run somewhere else.`,
-		meaning: 'Helm says that nothing is deployed for a wrong namespace, context or storage driver too. The release here is not what it spoke of.',
+		title: `Revision ${last.revision} is deployed here: the command in the log ran somewhere else.`,
+		meaning: 'Helm also reports "has no deployed releases" for a wrong namespace, context or storage driver. The error is not about this release.',
 		evidence: [
 			seenAt(`failed: ${firstLine(said.text)}`, lineOf(facts, said)),
 			deployedNow(last),
 			...elsewhereEvidence(facts),
-			notSeen('the namespace, context and driver of the run that failed', 'known to whoever ran it'),
+			notSeen('the namespace, context and driver of the failed command', 'ask whoever ran it'),
 		],
 		options: [{
 			...upgradeOption('The release that is here is upgraded, and nothing is installed twice.'),
-			title: 'Run it where the release is',
-			needs: `the same command with the namespace, context and HELM_DRIVER of the release that is meant${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
+			title: 'Rerun against the right release',
+			needs: `the same command with the namespace, context and HELM_DRIVER of the intended release${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
 		}],
 		recommended: null,
-		avoid: ['Do not run upgrade --install in the place where it failed before it is known that it is the right one: it would install a second release.'],
+		avoid: ['Do not retry with upgrade --install until you have checked the namespace and context: it would install a duplicate.'],
 	};
 };

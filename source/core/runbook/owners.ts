@@ -8,7 +8,7 @@ import {objectKeys, toolMarks, type Tool} from '../ownership/tool-marks.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Owner} from '../ownership/types.ts';
 
-/** Keys that stand on a record itself only where its tool put them there. */
+/** Label and annotation prefixes that appear on a release record only if the given tool added them. */
 const onRecords: ReadonlyArray<readonly [string, Tool]> = [
 	['helm.toolkit.fluxcd.io/', 'flux'],
 	['argocd.argoproj.io/', 'argocd'],
@@ -36,11 +36,11 @@ const byMarks = (revision: Revision): readonly Owner[] => {
 	});
 };
 
-const byText = (revision: Revision): readonly Owner[] => describeText(revision.description).kind === 'unlocked-by-flux' ? [{tool: 'flux', mark: 'its unlock text', where: where(revision)}] : [];
+const byText = (revision: Revision): readonly Owner[] => describeText(revision.description).kind === 'unlocked-by-flux' ? [{tool: 'flux', mark: 'unlock message in the description', where: where(revision)}] : [];
 
 const property = (value: JsonValue | undefined, key: string): JsonValue | undefined => value !== null && typeof value === 'object' && !Array.isArray(value) && Object.hasOwn(value, key) ? (value as Readonly<Record<string, JsonValue>>)[key] : undefined;
 
-/** Annotations of the chart, read only where the text holds a key that counts: the body may be megabytes. */
+/** Parses the whole body, which can be megabytes, so callers first check that the text contains a relevant key. */
 const chartAnnotations = (json: string): JsonValue | undefined => {
 	try {
 		const chart = property(JSON.parse(json) as JsonValue, 'chart');
@@ -50,10 +50,10 @@ const chartAnnotations = (json: string): JsonValue | undefined => {
 	}
 };
 
-/** Packages of k3s and RKE2 carry a bundle id of their own, which is not Fleet's. */
+/** Charts packaged with k3s and RKE2 have a bundle ID although Fleet does not manage them. */
 const bundled = new Set(['k3s', 'rke2']);
 
-/** Rancher's catalogue and Fleet write into the chart's annotations when they install. */
+/** The Rancher catalog and Fleet add chart annotations at install time. */
 const byChart = (revision: Revision): readonly Owner[] => {
 	const json = revision.record.decoded?.release?.json ?? '';
 	const keys = ['fleet.cattle.io/bundle-id', 'catalog.cattle.io/ui-source-repo'].filter(key => json.includes(`"${key}"`));
@@ -83,12 +83,11 @@ const byManifest = (revision: Revision): readonly Owner[] => {
 	});
 };
 
-/** What a tool left on a live object, or wrote of it. */
 const byLive = (object: JsonValue): readonly Owner[] => isApiObject(object)
 	? toolMarks(object).map(({tool, mark}) => ({tool, mark, where: `live ${textAt(object, 'kind') ?? 'object'}/${textAt(objectAt(object, 'metadata'), 'name') ?? '?'}`}))
 	: [];
 
-/** The last record, and those below it down to the newest that completed: what counts now. An owner of long ago does not. */
+/** Returns the revisions from the latest back to the previous successful one. Owners of older revisions are ignored. */
 const recent = (history: History): readonly Revision[] => {
 	const revisions = readByHelm(history);
 	const completed = revisions.findIndex(({completed}, index) => index > 0 && completed === true);
@@ -96,10 +95,12 @@ const recent = (history: History): readonly Revision[] => {
 };
 
 /**
-Who manages the release from outside of Helm's command line, each tool once with the first mark found and where it stands.
-
-Only marks that are specific to a tool count: a wrong owner would stop every rollback. Argo CD renders charts without Helm's records, so it shows in objects alone. `live` are the release's live objects, where somebody read them: what a tool puts on when it applies stands in no stored manifest. `makers` are owners that live objects of their own name.
-*/
+ * Finds the tools that manage the release besides the Helm CLI. Each is listed once, with the first marker found.
+ *
+ * Only tool-specific markers count, because a false positive would block every rollback. Argo CD writes no release
+ * records, so it is detected only on resources. `live` is needed because metadata added at apply time is not in the
+ * stored manifest. `declaredOwners` are owners already identified from their own custom resources.
+ */
 export const ownersOf = (history: History, live: readonly JsonValue[] = [], makers: readonly Owner[] = []): readonly Owner[] => {
 	const revisions = recent(history);
 	const [last] = revisions;

@@ -1,2 +1,2 @@
-/** Kinds whose deletion takes more with it than the object: data, or everything of a kind or a namespace. */
+/** Kinds whose deletion also destroys data or other resources. */
 export const preciousKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'CustomResourceDefinition', 'Namespace']);

@@ -13,46 +13,44 @@ type Passed = Recommendation['passedOver'][number];
 
 const manifestOf = ({record}: Revision): string | null => record.decoded?.release?.manifest ?? null;
 
-/** What became of a revision by its text, whatever its status says. */
+/** How a revision ended according to its description, regardless of its status. */
 const ends: Readonly<Partial<Record<DescriptionKind, string>>> = {
 	'upgrade-failed': 'it failed',
 	'rollback-failed': 'it failed',
 	'release-failed': 'it failed',
 	'marked-failed': 'it was marked failed',
-	'install-underway': 'it was cut off',
-	'upgrade-preparing': 'it was cut off',
-	'unlocked-by-flux': 'it was cut off, and Flux released its lock',
+	'install-underway': 'it was interrupted',
+	'upgrade-preparing': 'it was interrupted',
+	'unlocked-by-flux': 'it was interrupted, then unlocked by Flux',
 	deleting: 'it was being uninstalled',
 };
 
-/** Why a revision that did not complete did not. */
 const howItEnded = ({status, description}: Revision): string => {
 	const said = ends[describeText(description).kind] ?? (status === 'failed' ? 'it failed' : null);
-	return said === null ? `it did not complete (${status ?? 'no status'})` : `${said}${status === 'superseded' || status === 'deployed' ? `, though its status says ${status}` : ''}`;
+	return said === null ? `it did not complete (${status ?? 'no status'})` : `${said}${status === 'superseded' || status === 'deployed' ? `, although its status is ${status}` : ''}`;
 };
 
-/** What a revision is measured by: the last one, and what the API server serves no more. */
 type Ground = Pick<Facts, 'apis'> & {readonly last: Revision};
 
-/** Why a manifest cannot be built on this API server; null where it can, or nobody asked. */
+/** Explains why Helm cannot build a manifest on this cluster. Returns null if it can, or if discovery did not run. */
 const unbuildable = ({revision}: Revision, ground: Ground): string | null => {
 	const [gone] = goneApis(ground, revision);
-	return gone === undefined ? null : `its manifest names ${gone.kind} of ${gone.apiVersion}, which the API server serves no more`;
+	return gone === undefined ? null : `its manifest uses ${gone.apiVersion} ${gone.kind}, which the cluster no longer serves`;
 };
 
-/** Why a revision is none to go back to; null when it is one. */
+/** Explains why a revision is not a suitable rollback target, or returns null if it is. */
 const against = (revision: Revision, ground: Ground): string | null => {
 	const {last} = ground;
 	if (revision.record.decoded === null) {
-		return 'its body was not read';
+		return 'its record body was not read';
 	}
 
 	if (isElsewhere(revision)) {
-		return 'its record is not where its body says';
+		return 'its record was moved or copied from elsewhere';
 	}
 
 	if (isPending(revision.status)) {
-		return revision.scar === null ? 'it was cut off' : `it was cut off, released by ${revision.scar.releasedBy}`;
+		return revision.scar === null ? 'it was interrupted' : `it was interrupted, then replaced by revision ${revision.scar.releasedBy}`;
 	}
 
 	if (revision.completed === false) {
@@ -60,23 +58,29 @@ const against = (revision: Revision, ground: Ground): string | null => {
 	}
 
 	if (revision.completed === null) {
-		return 'its record does not tell whether it completed';
+		return 'its record does not show whether it succeeded';
 	}
 
-	return last.status === 'deployed' && manifestOf(revision) === manifestOf(last) ? `it has the same manifest as ${last.revision}` : unbuildable(revision, ground);
+	return last.status === 'deployed' && manifestOf(revision) === manifestOf(last) ? `it has the same manifest as revision ${last.revision}` : unbuildable(revision, ground);
 };
 
 const passedOver = (revisions: readonly Revision[], ground: Ground): readonly Passed[] => revisions.flatMap(revision => revision.revision === null
 	? []
 	: [{
 		revision: revision.revision,
-		why: against(revision, ground) ?? 'it completed, but is not what is wanted here',
+		why: against(revision, ground) ?? 'it succeeded, but is not the intended target',
 	}]);
 
-/** An uninstall supersedes what is deployed at its very end; a record superseded well before was superseded by the success of the one that was uninstalled. Milliseconds. */
+/**
+ * An uninstall supersedes deployed revisions as its last step. A revision superseded longer ago than this was
+ * superseded by a successful upgrade instead.
+ */
 const uninstallEnd = 5000;
 
-/** Whether the revision that was uninstalled had completed before: the one below it was superseded by it, and not by the uninstall. */
+/**
+ * Whether the uninstalled revision had succeeded, which is the case if it superseded its predecessor before the
+ * uninstall.
+ */
 const ranUntilUninstall = (last: Revision, below: Revision | undefined): boolean => {
 	const superseded = below?.status === 'superseded' ? lastHelmWrite(below.record.object) : null;
 	const uninstalled = lastHelmWrite(last.record.object);
@@ -85,7 +89,7 @@ const ranUntilUninstall = (last: Revision, below: Revision | undefined): boolean
 
 const first = (revision: Revision, why: string, passed: readonly Passed[] = []): Recommendation => ({revision: revision.revision, why, passedOver: passed});
 
-/** What the state of the last record says by itself, before the older ones are looked at. */
+/** Handles the statuses of the latest revision that determine the target without a search through the history. */
 const byState = (ground: Ground, below: readonly Revision[]): Recommendation | null => {
 	const {last} = ground;
 	if (last.status === 'pending-rollback') {
@@ -94,33 +98,35 @@ const byState = (ground: Ground, below: readonly Revision[]): Recommendation | n
 		const target = below[index];
 		return target === undefined || against(target, ground) !== null
 			? null
-			: first(target, `the rollback that was cut off went to ${wanted}, which completed`, below.slice(0, index).map(revision => ({
+			: first(target, `revision ${wanted} succeeded and was the target of the interrupted rollback`, below.slice(0, index).map(revision => ({
 				revision: revision.revision ?? 0,
-				why: against(revision, ground) ?? 'the rollback that was cut off was leaving it',
+				why: against(revision, ground) ?? 'the interrupted rollback was reverting it',
 			})));
 	}
 
 	if (last.status === 'superseded' && last.completed === true) {
-		return first(last, 'the newest that Helm reads; it completed, and what superseded it is gone');
+		return first(last, 'the latest readable revision; it succeeded, and its successor is missing');
 	}
 
 	const uninstalled = last.status === 'uninstalled' || last.status === 'uninstalling';
-	return uninstalled && (below.length === 0 || ranUntilUninstall(last, below[0])) ? first(last, 'it ran until the uninstall') : null;
+	return uninstalled && (below.length === 0 || ranUntilUninstall(last, below[0])) ? first(last, 'it was running until the uninstall') : null;
 };
 
 /**
-The revision that a rollback should go to: the newest that completed below the last one, never simply the one before.
-
-Where the last revision is deployed, a revision with its manifest would change nothing and is passed over. A rollback that was cut off goes to the same target again, which a person chose. Of records that Helm left without a telling text the newest is taken only where nothing else completed. Each newer revision is named with the reason against it, a manifest that the API server can build no more (`apis`) among them.
-*/
+ * Recommends a rollback target: the last successful revision before the latest, which is not always the previous one.
+ *
+ * If the latest revision is deployed, revisions with the same manifest are skipped because they would change nothing.
+ * An interrupted rollback keeps the target that the user chose. A revision with an unknown outcome is the last resort.
+ * Every skipped revision is listed with a reason, such as a removed API.
+ */
 export const recommendRevision = (history: History, apis: Facts['apis'] = notAsked): Recommendation => {
 	const [last, ...below] = readByHelm(history);
 	if (last === undefined) {
-		return {revision: null, why: 'Helm reads no record of this release', passedOver: []};
+		return {revision: null, why: 'Helm finds no readable record of this release', passedOver: []};
 	}
 
 	if (history.anomalies.some(({code}) => code === 'elsewhere')) {
-		return {revision: null, why: 'a record is not where its body says, and Helm would act in the wrong place', passedOver: []};
+		return {revision: null, why: 'a record was moved or copied, so Helm would act in the wrong place', passedOver: []};
 	}
 
 	const ground: Ground = {apis, last};
@@ -131,20 +137,23 @@ export const recommendRevision = (history: History, apis: Facts['apis'] = notAsk
 
 	const index = below.findIndex(revision => against(revision, ground) === null);
 	if (index !== -1) {
-		return first(below[index]!, last.status === 'deployed' ? 'the newest that completed with another manifest' : 'the newest that completed', passedOver(below.slice(0, index), ground));
+		return first(below[index]!, last.status === 'deployed' ? 'the last successful revision with a different manifest' : 'the last successful revision', passedOver(below.slice(0, index), ground));
 	}
 
 	const unknown = below.findIndex(revision => revision.completed === null && revision.record.decoded !== null && !isElsewhere(revision) && unbuildable(revision, ground) === null);
 	return unknown === -1
-		? {revision: null, why: below.length === 0 ? 'there is no older revision' : 'no older revision completed', passedOver: passedOver(below, ground)}
-		: first(below[unknown]!, 'nothing older surely completed; this one may have', passedOver(below.slice(0, unknown), ground));
+		? {revision: null, why: below.length === 0 ? 'there is no older revision' : 'no older revision succeeded', passedOver: passedOver(below, ground)}
+		: first(below[unknown]!, 'no older revision is known to have succeeded, but this one may have', passedOver(below.slice(0, unknown), ground));
 };
 
-/** The same for the whole verdict: of a last revision that cannot be built here nobody can go back at all, since Helm builds it for every rollback (both majors). */
+/**
+ * Like `recommendRevision`, but returns no target if the latest manifest uses a removed API. Helm 3 and 4 build that
+ * manifest for every rollback.
+ */
 export const recommendTarget = ({history, apis}: Pick<Facts, 'history' | 'apis'>): Recommendation => {
 	const [last] = readByHelm(history);
 	const why = last === undefined ? null : unbuildable(last, {apis, last});
 	return last === undefined || why === null
 		? recommendRevision(history, apis)
-		: {revision: null, why: `Helm builds the manifest of ${last.revision} for every rollback, and ${why.replace('its manifest', 'it')}`, passedOver: []};
+		: {revision: null, why: `Helm builds the manifest of revision ${last.revision} for every rollback, and ${why.replace('its manifest', 'it')}`, passedOver: []};
 };

@@ -3,19 +3,19 @@ import {readByHelm} from '../ledger/believed.ts';
 import type {History, Revision} from '../ledger/types.ts';
 import {bytes} from '../text/numbers.ts';
 
-/** A record and what it takes of the API server's limit, in bytes. */
+/** `size` is the number of bytes that count toward the API server's limit. */
 export type Sized = {readonly revision: Revision; readonly size: number};
 
-/** The records whose body was read, newest first, with their sizes. */
+/** Returns the sizes of the records whose body was read, newest first. */
 export const sizesOf = (history: History): readonly Sized[] => readByHelm(history).flatMap(revision => {
 	const size = revision.record.decoded?.sizes.payload ?? null;
 	return size === null ? [] : [{revision, size}];
 });
 
-/** The part of the limit of 1,048,576 bytes that a record takes, in whole percent. */
+/** Returns a size as a whole percentage of the 1,048,576-byte limit. */
 export const shareOfLimit = (size: number): number => Math.floor(100 * size / recordLimit);
 
-/** The biggest parts of a record's body, the biggest first: `chart files 812.0 KiB (78 %)`. */
+/** Lists the largest parts of a record body, largest first. Example: `chart files 812.0 KiB (78 %)`. */
 export const biggestParts = ({record}: Revision, most = 3): readonly string[] => {
 	const {parts = {}} = record.decoded?.sizes ?? {};
 	const total = Object.values(parts).reduce((sum, size) => sum + size, 0);

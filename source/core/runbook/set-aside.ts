@@ -3,38 +3,39 @@ import type {Revision} from '../ledger/types.ts';
 import {scoreOf} from './live-whole.ts';
 import type {Facts} from './types.ts';
 
-/** The revision that Helm works on with when the newest is set aside: the next older one that it reads. */
+/** Finds the revision that Helm continues from once `record` is removed. */
 const baseOf = ({history}: Facts, record: Revision): Revision | null => history.revisions
 	.filter(({revision, record: {decoded}}) => decoded?.ok === true && revision !== null && revision < (record.revision ?? Infinity))
 	.toSorted((a, b) => b.revision! - a.revision!)[0] ?? null;
 
 /**
-What stands against setting a record aside; null when nothing does.
-
-One that cannot be read may go: Helm knows nothing of it either. Of one that can, no live object may carry anything: everything of its base must be live as stored, and what it alone lists must not be there.
-*/
+ * Explains why a record must not be removed, or returns null if removal is safe.
+ *
+ * An undecodable record can always be removed, because Helm ignores it. A readable record can be removed only if none
+ * of it was applied: the cluster must match the previous revision, and no resource that it adds may exist.
+ */
 export const whyNotSetAside = (facts: Facts, record: Revision): string | null => {
 	if (record.record.decoded?.ok !== true) {
 		return null;
 	}
 
 	if (record.revision !== facts.history.believed.last || lastRevision(facts.history) === null) {
-		return 'Only the newest record, or one that Helm cannot read, is set aside: an older one is Helm\'s memory of what ran.';
+		return 'Only the latest record or an undecodable one can be removed: older records are the release history.';
 	}
 
 	const base = baseOf(facts, record);
 	const score = base === null ? null : scoreOf(facts, base.revision);
 	if (!facts.drift.known || base === null || score === null) {
-		return `Whether live objects carry anything of ${record.revision} is not known: ${base === null ? 'there is no older revision that it could be told from' : 'they were not read'}.`;
+		return `Cannot determine whether revision ${record.revision} was partly applied: ${base === null ? 'there is no older revision to compare with' : 'live resources were not read'}.`;
 	}
 
 	if (score.unknown > 0) {
-		return `Whether live objects carry anything of ${record.revision} is not known: ${score.unknown} could not be read.`;
+		return `Cannot determine whether revision ${record.revision} was partly applied: ${score.unknown} of the resources could not be read.`;
 	}
 
 	const ofBase = new Set(score.equalTo);
 	const carried = facts.drift.value.report.objects.filter(({address, state}) => state !== 'missing' && state !== 'unlisted' && !ofBase.has(address));
 	return score.equal === score.objects && carried.length === 0
 		? null
-		: `Live objects carry something of ${record.revision}, or may: ${carried.length === 0 ? `${score.objects - score.equal} of ${base.revision} are not as stored` : carried.slice(0, 3).map(({address}) => address).join(', ')}${carried.length > 3 ? ` and ${carried.length - 3} more` : ''}. Without its record Helm would know nothing of it.`;
+		: `Revision ${record.revision} may have been partly applied: ${carried.length === 0 ? `${score.objects - score.equal} of ${score.objects} resources differ from revision ${base.revision}` : carried.slice(0, 3).map(({address}) => address).join(', ')}${carried.length > 3 ? ` and ${carried.length - 3} more` : ''}. Without its record, Helm would lose track of those changes.`;
 };

@@ -3,16 +3,15 @@ import {takenObjects} from '../ownership/lists.ts';
 import type {ObjectOwner, OwnedObject} from '../ownership/types.ts';
 import type {Facts, Finding, Option} from './types.ts';
 
-/** Stored objects whose live one is another release's, or goes with an object that owns it; none where nobody looked. */
+/** Returns the manifest resources that another release or a controller now owns. Empty if ownership was not read. */
 export const takenOf = ({ownership}: Pick<Facts, 'ownership'>): readonly OwnedObject[] => ownership.known ? takenObjects(ownership.value) : [];
 
-/** Those that a revision lists. */
 const takenIn = (facts: Pick<Facts, 'ownership'>, revision: number | null): readonly OwnedObject[] => revision === null ? [] : takenOf(facts).filter(({revisions}) => revisions.includes(revision));
 
-/** Whose an object is: `release shop/other`, `Deployment/web`. */
+/** Examples: `release shop/other`, `Deployment/web`. */
 export const ownerName = (owner: ObjectOwner): string => owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : (owner.kind === 'controller' ? owner.by : 'nobody');
 
-/** Objects in words, three at most: `ConfigMap/a, Secret/b and 4 more`. */
+/** Names up to three resources: `ConfigMap/a, Secret/b, Service/c and 4 more`. */
 export const objectsInWords = (objects: ReadonlyArray<Pick<OwnedObject, 'kind' | 'name'>>): string => {
 	const named = objects.slice(0, 3).map(({kind, name}) => `${kind}/${name}`);
 	return joinAnd(objects.length > 3 ? [...named, `${objects.length - 3} more`] : named);
@@ -40,24 +39,26 @@ const warned = (option: Option, taken: readonly OwnedObject[]): Option => {
 	const whose = ownerName(taken[0]!.owner);
 	switch (option.id) {
 		case 'rollback': {
-			return {...option, risk: 'high', effect: `${option.effect} It takes ${objects} from ${whose} and puts this release's content in, without an error.`};
+			return {...option, risk: 'high', effect: `${option.effect} Helm silently takes over ${objects} from ${whose} and overwrites the content.`};
 		}
 
 		case 'uninstall': {
-			return {...option, effect: `${option.effect} Helm before 4.3 deletes ${objects} too, which ${whose} uses.`};
+			return {...option, effect: `${option.effect} Helm before 4.3 also deletes ${objects}, which ${whose} uses.`};
 		}
 
 		default: {
-			return {...option, needs: `a chart without ${objects}, which ${whose} has now; then ${option.needs ?? ''}`};
+			return {...option, needs: `a chart without ${objects}, which ${whose} now owns; then ${option.needs ?? ''}`};
 		}
 	}
 };
 
 /**
-Names what a way would write that belongs to somebody else, and recommends none that does.
-
-A rollback stamps its marks on whatever its target lists, and an upgrade does so with what the deployed manifest lists too; neither says a word (seen on 3.22.0 and 4.3.1). Where such a rollback was recommended, a way that changes the records alone takes its place, if there is one.
-*/
+ * Adds a warning to each option that would write a resource owned elsewhere.
+ *
+ * A rollback silently takes ownership of everything in its target manifest, and an upgrade of everything that is also
+ * in the deployed manifest (verified on Helm 3.22.0 and 4.3.1). If such a rollback or uninstall was recommended,
+ * marking the revision failed is recommended instead, when available.
+ */
 export const guardTaken = (finding: Finding, facts: Facts): Finding => {
 	if (finding.row === 'stolen-object' || takenOf(facts).length === 0) {
 		return finding;

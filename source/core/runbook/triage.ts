@@ -11,19 +11,21 @@ import type {Facts, Finding, Triage} from './types.ts';
 import {unknownOf} from './unknown.ts';
 import {shapeUpgrades} from './upgrade-policy.ts';
 
-/** Whether what a finding rests on first is a record. */
+/** Whether the finding's primary evidence comes from a release record. */
 const isRecorded = ({evidence}: Finding): boolean => (evidence[0]?.revision ?? null) !== null;
 
 const isSymptom = (finding: Finding, all: readonly Finding[]): boolean => symptoms.some(({of, from, recorded, rows: hidden}) =>
 	hidden.includes(finding.row) && all.some(other => other.row === of && severities.indexOf(other.severity) <= severities.indexOf(from) && (recorded !== true || isRecorded(other))));
 
-/** First what must be waited for, or stops every Helm action; then by gravity; then in the order of the runbook; last what only explains another finding. */
+/**
+ * Lower ranks sort first: findings that require waiting or block every Helm action, then the rest by severity, then
+ * findings that only add context. Ties keep the rule order.
+ */
 const weightOf = ({row, severity}: Finding, facts: Facts): number => {
 	const stops = row === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
 	return stops || leading.includes(row) ? -1 : (companions.includes(row) ? severities.length : severities.indexOf(severity));
 };
 
-/** Live objects in numbers. */
 const liveCounts = ({drift}: Facts): Triage['live'] => {
 	if (!drift.known) {
 		return null;
@@ -41,10 +43,11 @@ const liveCounts = ({drift}: Facts): Triage['live'] => {
 };
 
 /**
-What is wrong with a release and what to do: every row of the runbook asked, symptoms of another finding left out, the cause first.
-
-The way out that is recommended is the first finding's; null where the answer is to do nothing, or cannot be told. Pure: the same facts give the same value, which the terminal UI, `triage` and a report all show.
-*/
+ * Evaluates every rule, drops findings that are symptoms of another, and sorts the root cause first.
+ *
+ * The recommended option comes from the first finding, and is null if no action is needed or the evidence is
+ * inconclusive. The function is pure, so the UI, the `triage` command and reports always agree.
+ */
 export function triage(facts: Facts): Triage {
 	const found: Finding[] = [];
 	for (const row of rows) {

@@ -6,17 +6,17 @@ import {isApiObject, objectAt} from '../object/api-value.ts';
 import {writersOf} from '../object/writers.ts';
 import type {Facts} from './types.ts';
 
-/** Milliseconds within which two programs that write one release are at it together. */
+/** Writes by two programs within this window count as competing. */
 const together = 15 * 60 * 1000;
 
-/** Two programs that wrote the newest records, one right after the other. */
 export type Pair = {readonly first: string; readonly second: string; readonly seconds: number; readonly revision: Revision};
 
 /**
-Two programs that wrote the newest two records within a quarter of an hour, by the records' own writers; null where one did, or they were hours apart.
-
-Programs that use Helm's library write under their own names, Helm's command line as `Helm` (seen on 3.22.0 and 4.3.1). Hands are left out: what they do is another finding.
-*/
+ * Finds two different programs that wrote the latest two records within `competingWriteWindowMs`.
+ *
+ * Programs that use the Helm SDK appear under their own field manager name, and the Helm CLI as `Helm` (verified on
+ * Helm 3.22.0 and 4.3.1). Manual edits are covered by another rule.
+ */
 export const pairOf = ({history}: Pick<Facts, 'history'>): Pair | null => {
 	const writes = readByHelm(history).slice(0, 2).flatMap(revision => revision.record.object.writers
 		.filter(({manager}) => writesAsHelm(manager))
@@ -33,14 +33,18 @@ export const pairOf = ({history}: Pick<Facts, 'history'>): Pair | null => {
 		};
 };
 
-/** What Helm applies is owned as this, whatever its program is called (seen on 3.22.0 and 4.3.1). */
+/**
+ * The field manager of resources that Helm applies, whatever the binary is called (verified on Helm 3.22.0 and 4.3.1).
+ */
 const program = 'helm';
 
 /**
-Live objects that Helm applied on the server first and by a client-side patch afterwards, by address; none where live was not read.
-
-Helm 4 applies on the server; Helm 3, and Helm 4 after it, patch: the changed fields move to a second entry of the same manager (seen on 3.22.0 over 4.3.1). An object that went the other way has one entry, since Helm 4 folds the old one in.
-*/
+ * Returns the addresses of live resources that Helm applied server-side and later patched client-side.
+ *
+ * Helm 4 uses server-side apply. Helm 3, and Helm 4 after it, use client-side patches, which move the changed fields to
+ * a second `managedFields` entry for the same manager (verified with Helm 3.22.0 after 4.3.1). The opposite order
+ * leaves one entry, because Helm 4 merges the old one.
+ */
 export const patchedOver = ({drift}: Pick<Facts, 'drift'>): readonly string[] => drift.known
 	? drift.value.report.objects.filter(({live}) => {
 		const own = isApiObject(live) ? writersOf(objectAt(live, 'metadata')).filter(({manager, subresource}) => manager === program && subresource === null) : [];
@@ -49,7 +53,7 @@ export const patchedOver = ({drift}: Pick<Facts, 'drift'>): readonly string[] =>
 	}).map(({address}) => address)
 	: [];
 
-/** The newest revision and the newest older one that Helm 4 wrote, where the newest is Helm 3's: without an apply method, which every Helm 4 stores. */
+/** Detects a latest revision written by Helm 3 after one written by Helm 4. Only Helm 4 stores an apply method. */
 export const helm3Over = ({history}: Pick<Facts, 'history'>): {readonly newest: Revision; readonly older: Revision} | null => {
 	const [newest, ...others] = readByHelm(history);
 	const isRead = (newest?.record.decoded?.release ?? null) !== null;

@@ -1,7 +1,9 @@
 import {upgradeShape} from '../command/upgrade-flags.ts';
 import type {Facts, Finding} from './types.ts';
 
-/** Says of each upgrade that is offered how the team's policy wants it run. A flag that the way itself names stays as it is named there. */
+/**
+ * Adds the flags of the team's policy to each upgrade option. Flags that the option already mentions take precedence.
+ */
 export const shapeUpgrades = (finding: Finding, {policies, helm}: Pick<Facts, 'policies' | 'helm'>): Finding => {
 	const shape = upgradeShape(policies.upgrade, helm.known ? helm.value : null);
 	if (shape === null) {

@@ -11,26 +11,29 @@ import {scoreOf} from './live-whole.ts';
 import {preciousKinds} from './precious.ts';
 import type {Facts, Risk} from './types.ts';
 
-/** How much of a risk a rollback out of a lock is, with what it would undo or run into; the weightiest warning. */
+/** The risk of rolling back a locked release, with the most important warning. */
 export type Caution = {readonly risk: Risk; readonly warning: string | null};
 
 const ofHooks = (facts: Facts, pending: Revision): string | null => {
 	if (readOf(pending) === null) {
-		return `The body of ${pending.revision} was not read, so which hooks ran for it is not known.`;
+		return `The record body of revision ${pending.revision} was not read, so it is unknown which hooks ran.`;
 	}
 
 	const operation = operationOf(pending);
 	const hooks = startedHooks(facts.history, pending, [`pre-${operation}`, `post-${operation}`]);
-	return hooks.length === 0 ? null : `${hookNames(hooks)} ran or may have run for ${pending.revision}: going back does not undo what ${hooks.length === 1 ? 'it' : 'they'} did.`;
+	return hooks.length === 0 ? null : `${hookNames(hooks)} may have run for revision ${pending.revision}: a rollback does not undo ${hooks.length === 1 ? 'its' : 'their'} effects.`;
 };
 
-/** Helm builds the manifest of the last record and of the target first, and where a kind is gone it leaves one more pending record (seen on 3.22.0 and 4.3.1). */
+/**
+ * Helm builds the latest and the target manifest first. If either uses a removed API, the rollback leaves another
+ * pending revision (verified on Helm 3.22.0 and 4.3.1).
+ */
 const ofApis = (facts: Facts, pending: Revision, to: number): string | null => {
 	const [gone] = [...goneApis(facts, pending.revision), ...goneApis(facts, to)];
-	return gone === undefined ? null : `The API server serves ${gone.kind} of ${gone.apiVersion} no more, which ${gone.revisions.includes(to) ? to : pending.revision} names: a rollback stays pending.`;
+	return gone === undefined ? null : `The cluster no longer serves ${gone.apiVersion} ${gone.kind}, which revision ${gone.revisions.includes(to) ? to : pending.revision} uses: a rollback would stay pending.`;
 };
 
-/** What a rollback deletes because the pending revision alone has it, and what is in it. */
+/** Warns about PVCs, CRDs and namespaces that a rollback would delete because only the pending revision has them. */
 const ofDropped = (facts: Facts, pending: Revision, to: number): string | null => {
 	const [current, target] = [readOf(pending), readOf(revisionByNumber(facts.history, to))];
 	if (current === null || target === null) {
@@ -39,13 +42,13 @@ const ofDropped = (facts: Facts, pending: Revision, to: number): string | null =
 
 	const live = facts.drift.known ? facts.drift.value.report.objects : [];
 	const lost = changesBetween(current.release, target.release).dropped.filter(object => preciousKinds.has(object.kind) && !asksToBeKept(object.document.annotations) && live.find(({address}) => address === object.address)?.state !== 'missing');
-	return lost.length === 0 ? null : `It deletes ${joinAnd(lost.map(({kind, name}) => `${kind}/${name}`))}, with what is in ${lost.length === 1 ? 'it' : 'them'}: ${to} has no such object.`;
+	return lost.length === 0 ? null : `The rollback deletes ${joinAnd(lost.map(({kind, name}) => `${kind}/${name}`))} and ${lost.length === 1 ? 'its' : 'their'} contents: revision ${to} has no such resource.`;
 };
 
-/** What stands against rolling back from a lock to a revision, by all that was read; low where nothing does. */
+/** Assesses a rollback from a pending revision. The risk is low unless the collected facts produce a warning. */
 export const wayBackFrom = (facts: Facts, pending: Revision, to: number): Caution => {
 	if (pending.status !== 'pending-rollback' && scoreOf(facts, pending.revision)?.whole === 'yes') {
-		return {risk: 'high', warning: `Everything of ${pending.revision} is live and ready: going back takes it away.`};
+		return {risk: 'high', warning: `Revision ${pending.revision} is fully applied and ready: a rollback would revert it.`};
 	}
 
 	const warning = ofApis(facts, pending, to) ?? ofHooks(facts, pending) ?? ofDropped(facts, pending, to);
