@@ -9,7 +9,10 @@ import {isPresent, saidOf} from './refusal.ts';
 import {rows} from './rows.ts';
 import type {Facts, Finding, Row} from './types.ts';
 
-/** What a fault that a log tells may look like in the records and live objects, beyond the alternatives that its text leaves open. */
+/**
+ * For each log error, the rules that may report the same problem from cluster state, besides the error's own
+ * alternatives.
+ */
 const shownAs: Readonly<Partial<Record<RuleId, readonly RuleId[]>>> = {
 	'hook-failed': ['hook-leftover', 'pending-rollback', 'uninstall-stuck'],
 	'wait-timed-out': ['wrong-rollback-target', 'failed-but-serving', 'not-ready', 'uninstall-stuck'],
@@ -21,12 +24,10 @@ const shownAs: Readonly<Partial<Record<RuleId, readonly RuleId[]>>> = {
 	'history-hole': ['no-deployed-release', 'uninstall-stuck'],
 };
 
-/** The most faults of one log that are told. */
 const most = 5;
 
 const isFrom = ({evidence}: Finding, where: string): boolean => evidence.some(one => one.where === where);
 
-/** A finding with what the log says of it, before what nobody looked at. */
 const joined = (finding: Finding, facts: Facts, fault: ExplainFinding): Finding => {
 	const where = lineOf(facts, fault);
 	return isFrom(finding, where)
@@ -41,7 +42,7 @@ const small = (text: string): string => `${text.charAt(0).toLowerCase()}${text.s
 
 type Told = Pick<Finding, 'severity' | 'confidence' | 'title' | 'meaning'>;
 
-/** What is said of a fault that nothing else shows: how things stand, over since, or contradicted. */
+/** Classifies a log error that matches no finding as current, outdated or contradicted by the release records. */
 const toldOf = (facts: Facts, fault: ExplainFinding, {title, words}: Row): Told => {
 	const last = lastRevision(facts.history);
 	const past = facts.history.revisions.find(revision => saidOf(revision)?.row === fault.row) ?? null;
@@ -49,7 +50,7 @@ const toldOf = (facts: Facts, fault: ExplainFinding, {title, words}: Row): Told 
 		return {
 			severity: 'warning',
 			confidence: fault.confidence === 'cannot-tell' ? 'cannot-tell' : 'likely',
-			title: `The log tells of this, and no record does: ${small(title)}.`,
+			title: `Found only in the log: ${small(title)}.`,
 			meaning: words.safe,
 		};
 	}
@@ -58,14 +59,14 @@ const toldOf = (facts: Facts, fault: ExplainFinding, {title, words}: Row): Told 
 		? {
 			severity: 'info',
 			confidence: 'cannot-tell',
-			title: `The log tells of this, and the records say otherwise: ${small(title)}.`,
-			meaning: `The log is older than the newest record${last === null ? '' : `, ${last.revision}, which is ${last.status ?? 'without a status'}`}, or of another release or cluster.`,
+			title: `The release history does not confirm the log: ${small(title)}.`,
+			meaning: `The log predates ${last === null ? 'the latest revision' : `revision ${last.revision} (${last.status ?? 'no status'})`}, or is from another release or cluster.`,
 		}
 		: {
 			severity: 'info',
 			confidence: 'likely',
-			title: `The log tells of ${past.revision}, which is over: ${small(title)}.`,
-			meaning: `${last?.revision ?? 'A newer revision'} came after it and is ${last?.status ?? 'without a status'}.`,
+			title: `The log is about an earlier failure, in revision ${past.revision}: ${small(title)}.`,
+			meaning: `It was followed by revision ${last?.revision ?? 'unknown'} (${last?.status ?? 'no status'}).`,
 		};
 };
 
@@ -79,16 +80,16 @@ const alone = (facts: Facts, fault: ExplainFinding): readonly Finding[] => {
 			...toldOf(facts, fault, row),
 			evidence: [
 				seenAt(`the log says: ${firstLine(fault.text)}`, lineOf(facts, fault)),
-				...(fault.object === null ? [] : [seenAt(`the object: ${fault.object}`, lineOf(facts, fault))]),
-				...(last === null ? [inRecord(null, 'Helm reads no record of this release'), ...elsewhereEvidence(facts)] : [inRecord(last, `the newest record is ${last.status ?? 'without a status'}`)]),
+				...(fault.object === null ? [] : [seenAt(`resource: ${fault.object}`, lineOf(facts, fault))]),
+				...(last === null ? [inRecord(null, 'Helm finds no readable record of this release'), ...elsewhereEvidence(facts)] : [inRecord(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
 			],
 			options: [],
 			recommended: null,
-			avoid: ['Do not act on a log alone: see first that it is of this release, and newer than its newest record.'],
+			avoid: ['Do not act on a log alone: first check that it is from this release and newer than its latest revision.'],
 		}];
 };
 
-/** One fault joined: where the facts show what the text leaves open, and it is as grave, that is the finding. */
+/** A related finding from cluster state replaces a finding based only on the log, if it is at least as severe. */
 const joinOne = (facts: Facts, fault: ExplainFinding, found: readonly Finding[]): readonly Finding[] => {
 	const where = lineOf(facts, fault);
 	const meant = new Set([...fault.alternatives, ...shownAs[fault.row] ?? []]);
@@ -102,10 +103,12 @@ const joinOne = (facts: Facts, fault: ExplainFinding, found: readonly Finding[])
 };
 
 /**
-Joins what a log tells with what the facts show: a fault that a finding is about becomes evidence of it, one that nothing shows becomes a finding of its own.
-
-Such a finding is a remark where the records contradict it or something came after it, and a warning where the fault leaves no record; it is never certain and recommends nothing.
-*/
+ * Merges log errors into the findings. An error that matches a finding becomes its evidence; any other becomes a new
+ * finding.
+ *
+ * A new finding is `info` if the history contradicts or supersedes it, and a warning if that error leaves no record. It
+ * is never certain and recommends nothing.
+ */
 export const joinLog = (facts: Facts, found: readonly Finding[]): readonly Finding[] => {
 	const faults = logFaults(facts);
 	const first = faults.filter(({row}, index) => faults.findIndex(fault => fault.row === row) === index).slice(0, most);

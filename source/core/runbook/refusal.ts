@@ -19,24 +19,30 @@ import type {
 	OptionId,
 } from './types.ts';
 
-/** Why an operation failed, as the newest record says it, or a log where no record was left. */
+/**
+ * Why an operation failed, according to the latest record, or to a log if the failure left no record. `said` is the
+ * parsed error.
+ */
 export type Refusal = {
-	/** The record that says it; null where only a log does. */
+	/** The failed revision, or null if the error appears only in a log. */
 	readonly revision: Revision | null;
 	readonly row: RuleId;
 	readonly confidence: Confidence;
 	readonly said: ExplainFinding;
-	/** Where it stands: `record 3`, `upgrade.log line 12`. */
+	/** The source of the error, such as `record 3` or `upgrade.log line 12`. */
 	readonly where: string;
 };
 
-// A verdict on a text is asked for by every row; the text of a revision never changes
+// Every rule parses the same descriptions, and a description never changes.
 const known = new WeakMap<Revision, ExplainFinding | null>();
 
-/** The row that a text is of: of a hook's object that exists already, what left it there. */
+/** A hook that failed because its resource already exists belongs to `hook-leftover`. */
 const rowOf = ({row, alternatives}: ExplainFinding): RuleId => row === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : row;
 
-/** What the description of a revision says, by what also reads logs, so that the two say the same; null where it tells of no fault. */
+/**
+ * Parses a revision's description with the log parser, so that both give the same result. Returns null if it has no
+ * known error.
+ */
 export const saidOf = (revision: Revision): ExplainFinding | null => {
 	const found = known.has(revision) ? known.get(revision)! : explainLog(revision.description ?? '')[0] ?? null;
 	known.set(revision, found);
@@ -53,7 +59,7 @@ const byRecord = ({history}: Facts): Refusal | null => {
 		};
 };
 
-/** A log alone makes nothing certain: it may be old, or of another cluster. */
+/** A log alone is never certain, because it may be outdated or from another cluster. */
 const byLog = (facts: Facts, row: RuleId): Refusal | null => {
 	const said = logFaults(facts).find(fault => rowOf(fault) === row && isPresent(facts, fault)) ?? null;
 	return said === null
@@ -63,56 +69,55 @@ const byLog = (facts: Facts, row: RuleId): Refusal | null => {
 		};
 };
 
-/** What the records themselves show where it is so: a text of it proves nothing against them. */
+/** Rules that are decided by the release records. A log cannot override them. */
 const ofRecords: ReadonlySet<RuleId> = new Set(['stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'operation-in-progress', 'final-write-lost', 'corrupt-record', 'ledger-mismatch', 'uninstalled-kept', 'failed-but-serving', 'no-deployed-release', 'history-hole']);
 
-/** Whether what a log tells can be how things stand: there is no record at all, or it leaves none and no record tells the same. */
+/** A log error can still apply if the release has no records, or if the error leaves none and no record reports it. */
 export const isPresent = ({history}: Pick<Facts, 'history'>, fault: ExplainFinding): boolean => !ofRecords.has(fault.row)
 	&& (history.revisions.length === 0 || (!leavesRecord(fault) && !history.revisions.some(revision => saidOf(revision)?.row === fault.row)));
 
 /**
-Why the last operation failed, if it failed for what this row is about: by the description of the newest record, else by a log.
-
-Null where it did not fail, or where the text is of another row or none that is known.
-*/
+ * Finds the last operation's failure in the latest record's description, or otherwise in the log. Returns null unless
+ * the error belongs to the given rule.
+ */
 export const refusalOf = (facts: Facts, row: RuleId): Refusal | null => {
 	const found = byRecord(facts);
 	return found?.row === row ? found : byLog(facts, row);
 };
 
 const operations: ReadonlyArray<readonly [RegExp, string]> = [
-	[/installation\s+failed|continue with install|helm install/iv, 'The install'],
-	[/upgrade\s+failed|continue with update|upgrade "|helm upgrade/iv, 'The upgrade'],
-	[/rollback "|helm rollback/iv, 'The rollback'],
-	[/uninstall/iv, 'The uninstall'],
+	[/installation\s+failed|continue with install|helm install/iv, 'Install'],
+	[/upgrade\s+failed|continue with update|upgrade "|helm upgrade/iv, 'Upgrade'],
+	[/rollback "|helm rollback/iv, 'Rollback'],
+	[/uninstall/iv, 'Uninstall'],
 ];
 
-/** What failed: `The upgrade to 4`, `The rollback to 2`, `The install`; by its words alone where there is no record of it. */
+/** Examples: `Upgrade to revision 4`, `Install`. Without a record, the operation is inferred from the error text. */
 export const whatFailed = ({revision, said}: Pick<Refusal, 'revision' | 'said'>): string => {
 	if (revision === null) {
-		return operations.find(([pattern]) => pattern.test(said.text))?.[1] ?? 'What was run';
+		return operations.find(([pattern]) => pattern.test(said.text))?.[1] ?? 'The Helm command';
 	}
 
 	const to = rollbackTarget(revision);
 	if (isRollback(revision)) {
-		return to === null ? `The rollback that made ${revision.revision}` : `The rollback to ${to}`;
+		return to === null ? `Rollback (revision ${revision.revision})` : `Rollback to revision ${to}`;
 	}
 
-	return revision.revision === 1 ? 'The install' : `The upgrade to ${revision.revision}`;
+	return revision.revision === 1 ? 'Install' : `Upgrade to revision ${revision.revision}`;
 };
 
-/** What a row says of a refusal beyond what all of them say. */
+/** The rule-specific parts of a finding about a failed operation. */
 export type Told = {
 	readonly title: string;
 	readonly meaning: string;
-	/** What must be done before, and the effect of the upgrade then. */
+	/** What must be fixed before the upgrade is retried. */
 	readonly needs: string;
 	readonly effect: string;
-	/** Whether a way back meets the same refusal, or undoes nothing: then it is not offered. */
+	/** Omits the rollback option, because it would fail the same way or change nothing. */
 	readonly noWayBack?: boolean;
-	/** What to take instead of the upgrade; null for nothing. */
+	/** Defaults to `upgrade`. Null recommends nothing. */
 	readonly recommended?: OptionId | null;
-	/** Ways that come before the upgrade. */
+	/** Options to list before the upgrade. */
 	readonly first?: readonly Option[];
 	readonly unseen: string;
 	readonly avoid: readonly string[];
@@ -126,31 +131,30 @@ const wayBack = (facts: Facts, last: Revision): readonly Option[] => {
 		: [rollbackOption(facts, {
 			to,
 			risk: hooks.length > 0 ? 'high' : 'medium',
-			warning: hooks.length === 0 ? 'It puts back what else was applied.' : `${hookNames(hooks)} ran or may have run: going back does not undo what it did.`,
+			warning: hooks.length === 0 ? 'This reverts the changes that were applied.' : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 		})];
 };
 
-/** What is known of a refusal: the text first, then what it names, then the record that is deployed. */
+/** Lists the error, the resource and field that it names, and the deployed revision. */
 export const refusalEvidence = (facts: Facts, {revision, said, where}: Refusal): readonly Evidence[] => {
 	const from = (what: string): Evidence => revision === null ? seenAt(what, where) : inRecord(revision, what);
 	return [
 		from(`failed: ${revision === null ? firstLine(said.text) : described(revision)}`),
-		...(said.object === null ? [] : [from(`the object: ${said.object}`)]),
-		...(said.path === null ? [] : [from(`the field: ${said.path}`)]),
-		...(said.manager === null ? [] : [from(`held by: ${said.manager}`)]),
+		...(said.object === null ? [] : [from(`resource: ${said.object}`)]),
+		...(said.path === null ? [] : [from(`field: ${said.path}`)]),
+		...(said.manager === null ? [] : [from(`field manager: ${said.manager}`)]),
 		...(revision === null ? noRecordOf(facts) : []),
 		deployedNow(deployedRevision(facts.history)),
 		...(revision === null ? [] : writtenBy(revision)),
 	];
 };
 
-/** What the records say where a log tells of a failure that they do not hold. */
 const noRecordOf = ({history}: Facts): readonly Evidence[] => {
 	const last = lastRevision(history);
-	return last === null ? [] : [inRecord(last, `the newest record is ${last.status ?? 'without a status'}: what failed left none of its own, or is older`)];
+	return last === null ? [] : [inRecord(last, `the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: the failure is older or left no record`)];
 };
 
-/** The finding of a row that a refusal belongs to: who was refused, the text, and the upgrade that works once its cause is mended. */
+/** Builds the finding for a failed operation, with an option to retry the upgrade once the cause is fixed. */
 export const refusalFinding = (facts: Facts, refusal: Refusal, told: Told): Finding => ({
 	row: refusal.row,
 	severity: 'warning',
@@ -160,14 +164,14 @@ export const refusalFinding = (facts: Facts, refusal: Refusal, told: Told): Find
 	evidence: [...refusalEvidence(facts, refusal), notSeen(told.unseen, 'not read')],
 	options: [
 		...(told.first ?? []),
-		{...upgradeOption(told.effect), needs: `${told.needs}; then the chart and the values, which only you have`},
+		{...upgradeOption(told.effect), needs: `${told.needs}; then your chart and values`},
 		...(told.noWayBack === true || refusal.revision === null ? [] : wayBack(facts, refusal.revision)),
 	],
 	recommended: refusal.confidence === 'cannot-tell' ? null : (told.recommended === undefined ? 'upgrade' : told.recommended),
 	avoid: told.avoid,
 });
 
-/** An object as a title names it: `Deployment api`; the fallback where the text names none. */
+/** Formats an address as `Deployment api`. Returns `fallback` if the address is missing or too long for a title. */
 export const shortName = (object: string | null, fallback: string): string => {
 	const [kind = '', ...rest] = object?.split('/') ?? [];
 	const name = rest.at(-1) ?? '';

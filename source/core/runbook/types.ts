@@ -26,7 +26,9 @@ export type {Confidence} from '../explain/confidence.ts';
 export type Severity = 'critical' | 'warning' | 'info';
 export type Risk = 'low' | 'medium' | 'high';
 
-/** One thing that was seen and where; `revision` lets a screen open the record behind it. */
+/**
+ * An observation and its source. `seen` is false if it was not checked. `revision` lets the UI open the related record.
+ */
 export type Evidence = {
 	readonly what: string;
 	readonly where: string;
@@ -36,7 +38,7 @@ export type Evidence = {
 
 export type OptionId = 'wait' | 'rollback' | 'mark-failed' | 'complete' | 'set-aside' | 'upgrade' | 'uninstall' | 'adopt' | 'repair';
 
-/** One way out. `command` is a single shell line that works as it stands, or null; then `needs` says what is missing. */
+/** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {
 	readonly id: OptionId;
 	readonly title: string;
@@ -45,46 +47,51 @@ export type Option = {
 	readonly needs: string | null;
 	readonly effect: string;
 	readonly undo: string;
-	/** The revision that a rollback goes to. */
+	/** The revision that the option acts on, such as a rollback target. */
 	readonly revision: number | null;
 };
 
-/** What a hook's live object says of its run: the record learns the end only with Helm's next write. */
+/** A hook's state according to its live resource. Helm records a hook's completion only with its next write. */
 export type LiveHook = {
 	readonly kind: string;
 	readonly name: string;
 	readonly events: readonly string[];
 	readonly outcome: 'absent' | 'running' | 'succeeded' | 'failed' | 'unknown';
-	/** Server-side creation of the live object, milliseconds since the epoch; null where there is none. */
+	/** The creation time in milliseconds since the epoch, or null if the resource does not exist. */
 	readonly created: number | null;
 };
 
-/** The newest revision against live objects, and beside it, where it is pending or failed, the deployed one and the newest that completed. The newest comes first. */
+/**
+ * Live resources compared with the latest revision. If that is pending or failed, `scores` continues with the deployed
+ * and the last successful revision.
+ */
 export type LiveDrift = {readonly report: DriftReport; readonly scores: readonly MatchScore[]};
 
-/** How an object of the newest revision does. */
+/** The health of the latest revision's resources and hooks. */
 export type LiveHealth = {
 	readonly objects: ReadonlyArray<{readonly address: string; readonly kind: string; readonly name: string; readonly health: Health}>;
-	/** Hooks of the newest revision. */
 	readonly hooks: readonly LiveHook[];
 };
 
-/** What a log told, and where it came from: `upgrade.log`, `standard input`. Its faults may be those of other releases too. */
+/**
+ * A log's source (`upgrade.log`, `standard input`) and its parsed errors, which may include those of other releases.
+ */
 export type LogFacts = {readonly name: string; readonly faults: readonly ExplainFinding[]};
 
-/** Records of the same name in another namespace, or of another kind of storage in this one. */
+/** A release of the same name in another namespace or storage driver. */
 export type SameName = {readonly namespace: string | null; readonly driver: Driver; readonly revision: number | null; readonly status: string | null};
 
 /**
-Everything that rows may look at, frozen. Each part beyond the ledger is `Known`, so that what was not read never looks like what is not there.
-*/
+ * The immutable input to every rule. Data beyond the release history is wrapped in `Known`, so that "not read" is never
+ * mistaken for "absent".
+ */
 export type Facts = {
 	readonly release: ReleaseReference;
 	readonly history: History;
 	readonly lock: Lock | null;
-	/** Server time of the reading, milliseconds since the epoch; null from a folder without any time. */
+	/** Server time at collection, in milliseconds since the epoch. Null for offline input without timestamps. */
 	readonly now: number | null;
-	/** Whether `now` is only a lower bound (a folder knows no later time than its newest). */
+	/** Whether `now` is only a lower bound, taken from the newest timestamp in offline input. */
 	readonly nowIsFloor: boolean;
 	readonly clientDead: string | null;
 	readonly staleAfter: number;
@@ -92,41 +99,44 @@ export type Facts = {
 	readonly helm: Known<HelmFound>;
 	readonly drift: Known<LiveDrift>;
 	readonly health: Known<LiveHealth>;
-	/** Whose the live objects are that the newest revision, the deployed one and the target of a rollback list. */
+	/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
 	readonly ownership: Known<readonly OwnedObject[]>;
-	/** Which stored kinds the API server serves no more. */
+	/** The APIs in stored manifests that the cluster no longer serves. */
 	readonly apis: Known<StoredApis>;
-	/** What the person may do, of what judging and rolling back take. */
+	/** Which of the permissions needed for triage and rollback the user has. */
 	readonly rights: Known<readonly Right[]>;
 	readonly surroundings: Known<Surroundings>;
-	/** Live objects that carry the release's marks; read where no record of it is left. */
+	/** Live resources with the release's ownership metadata. Collected only if it has no records. */
 	readonly remains: Known<readonly MarkedObject[]>;
-	/** What moved between two samples of a locked release; read where somebody asked to watch. */
+	/** Changes between two samples of a locked release. Collected only if the user asked to watch. */
 	readonly samples: Known<Samples>;
-	/** Pods that may run the client of a lock, or did; looked for where there is one. */
+	/** Pods that may be running, or may have run, the Helm client. Collected only for a locked release. */
 	readonly runners: Known<Runners>;
-	/** A run of ours that may have made a lock, by this machine's journal; null where there is none. */
+	/** The helm-triage run that may have created the lock, according to the local journal. */
 	readonly ownRun: Known<OwnRun | null>;
-	/** What a log says that somebody gave along. It may be older than the records, or of another cluster. */
+	/** A log supplied by the user. It may be outdated or from another cluster. */
 	readonly log: Known<LogFacts>;
-	/** Where else there are records of this name; asked for only where a log or missing records make it matter. */
+	/** Other releases of the same name. Collected only if a log or missing records suggest a wrong location. */
 	readonly elsewhere: Known<readonly SameName[]>;
-	/** How the team's config file wants Helm run on this release, by operation. */
+	/** The configured Helm policy for each operation on this release. */
 	readonly policies: Readonly<Record<PolicyOperation, Policy>>;
-	/** How commands name the cluster, with Helm's global flags that choose it beyond context and namespace; null from a folder. */
+	/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */
 	readonly target: {readonly context: string | null; readonly namespace: string; readonly flags: readonly string[]} | null;
-	/** Flags that make another run of helm-triage look at the same place, without the namespace. */
+	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
 	readonly ownFlags: readonly string[];
 };
 
-/** A row's verdict on facts. `recommended` is the id of the first option that should be taken, null for do nothing or cannot tell. */
+/**
+ * The result of a rule. `row` is the rule ID. `recommended` is null if no action is needed or the evidence is
+ * inconclusive.
+ */
 export type Finding = {
 	readonly row: RuleId;
 	readonly severity: Severity;
 	readonly confidence: Confidence;
-	/** One sentence that a tired person understands. */
+	/** A one-sentence summary of the problem. */
 	readonly title: string;
-	/** What it means for the next step, one sentence. */
+	/** The impact on what the user can do next. */
 	readonly meaning: string;
 	readonly evidence: readonly Evidence[];
 	readonly options: readonly Option[];
@@ -134,7 +144,7 @@ export type Finding = {
 	readonly avoid: readonly string[];
 };
 
-/** The words of a row: a page of the runbook. */
+/** A rule's page in the runbook. */
 export type RowWords = {
 	readonly meaning: string;
 	readonly impact: string;
@@ -144,7 +154,7 @@ export type RowWords = {
 	readonly sources: readonly string[];
 };
 
-/** One row of the runbook: an identifier, words, and one pure function. */
+/** A runbook rule: its ID, its page and a pure function that evaluates it. */
 export type Row = {
 	readonly id: RuleId;
 	readonly title: string;
@@ -153,14 +163,14 @@ export type Row = {
 	readonly judge: (facts: Facts) => Finding | null;
 };
 
-/** A revision that a rollback could go to, and why each newer one was passed over. */
+/** The recommended rollback target. `passedOver` explains why each newer revision was skipped. */
 export type Recommendation = {
 	readonly revision: number | null;
 	readonly why: string;
 	readonly passedOver: ReadonlyArray<{readonly revision: number; readonly why: string}>;
 };
 
-/** What `triage` prints and the decision tab draws. */
+/** The diagnosis shown by the `triage` command and the decision tab. */
 export type Triage = {
 	readonly release: ReleaseReference;
 	/** The lock's verdict, `none` when there is no lock. */
@@ -169,9 +179,12 @@ export type Triage = {
 	readonly findings: readonly Finding[];
 	readonly recommended: Option | null;
 	readonly target: Recommendation;
-	/** The newest revision and those beside it against live objects, the newest first; empty where nobody read them. */
+	/** How closely the live resources match each compared revision, newest first. Empty if they were not read. */
 	readonly match: ReadonlyArray<MatchScore & {readonly status: string | null}>;
-	/** The newest revision against live objects, in numbers; null where nobody read them. `differs` counts whatever is not equal, `added` what no manifest holds and somebody else put there. */
+	/**
+	 * Counts for the latest revision, or null if live resources were not read. `differs` counts drifted resources,
+	 * `folded` ignored differences, and `added` additions made outside Helm.
+	 */
 	readonly live: {readonly objects: number; readonly ready: number; readonly differs: number; readonly folded: number; readonly added: number} | null;
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };
