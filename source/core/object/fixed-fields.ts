@@ -1,7 +1,10 @@
-/** Fields that the API lets nobody change. The values of the first kind are plain enough to be compared as they stand; those of the second get defaults, so only a known difference counts. */
+/**
+ * `plain` fields can be compared directly. The server adds defaults to `deep` fields, so only a confirmed difference
+ * counts.
+ */
 export type FixedFields = {readonly plain: readonly string[]; readonly deep: readonly string[]};
 
-// From the validation of kube-apiserver 1.37; the texts of the common ones were seen on it
+// Taken from kube-apiserver 1.37 validation. The common cases were verified against a running server.
 const fixed: Readonly<Record<string, FixedFields>> = {
 	Deployment: {plain: ['spec.selector'], deep: []},
 	DaemonSet: {plain: ['spec.selector'], deep: []},
@@ -22,5 +25,5 @@ const fixed: Readonly<Record<string, FixedFields>> = {
 	CSIDriver: {plain: ['spec.attachRequired'], deep: ['spec.volumeLifecycleModes']},
 };
 
-/** The fields of a kind that are set once and for good; none for a kind that the API itself does not define. */
+/** Returns no fields for custom resources. */
 export const fixedFieldsOf = (kind: string): FixedFields => Object.hasOwn(fixed, kind) ? fixed[kind]! : {plain: [], deep: []};

@@ -3,10 +3,10 @@ import type {StoredObject} from './stored-object.ts';
 import {writersOf} from './writers.ts';
 
 /**
-Takes the metadata of a parsed API object: a Secret, a ConfigMap, or a `PartialObjectMetadata` of one.
-
-`kindHint` is what the request or the list says, since items of lists and metadata objects do not say it themselves; the object's own kind wins where it names one of the two. `origin` is the file and position of a dump. Null for what has no name in its metadata.
-*/
+ * Reads the metadata of a Secret, a ConfigMap or their `PartialObjectMetadata`. Returns null if it has no name.
+ * `kindHint` is the fallback for list items and metadata-only objects, which do not state their kind. `origin` is the
+ * file and position for objects read from a file.
+ */
 export const storedObjectFromApi = (value: unknown, kindHint: 'Secret' | 'ConfigMap', origin: string | null = null): StoredObject | null => {
 	if (!isApiObject(value)) {
 		return null;

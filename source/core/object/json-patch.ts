@@ -2,19 +2,17 @@ import {sameValue} from '../record/same-value.ts';
 import {isList, isMapping, type Mapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 
-/** One operation of a JSON patch, as far as we send any (RFC 6902). Paths are JSON pointers (RFC 6901). */
+/** The subset of JSON Patch (RFC 6902) that this tool sends. Paths are JSON Pointers (RFC 6901). */
 export type JsonPatchOperation =
 	| {readonly op: 'test'; readonly path: string; readonly value: JsonValue}
 	| {readonly op: 'add' | 'replace'; readonly path: string; readonly value: JsonValue}
 	| {readonly op: 'remove'; readonly path: string};
 
-/** Operations in their order: the first that fails leaves the whole object as it was. */
 export type JsonPatch = readonly JsonPatchOperation[];
 
-/** The JSON pointer to a field: `/metadata/annotations/meta.helm.sh~1release-name`. A position of a list is its number. */
+/** Builds an escaped JSON Pointer such as `/metadata/annotations/meta.helm.sh~1release-name`. */
 export const pointerOf = (keys: ReadonlyArray<string | number>): string => keys.map(key => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
-/** The steps of a JSON pointer; none for the whole document. */
 export const keysIn = (pointer: string): readonly string[] => pointer === '' ? [] : pointer.slice(1).split('/').map(key => key.replaceAll('~1', '/').replaceAll('~0', '~'));
 
 const positionIn = (list: readonly JsonValue[], key: string): number => /^(?:0|[1-9]\d*)$/v.test(key) && Number(key) < list.length ? Number(key) : -1;
@@ -28,7 +26,7 @@ const inside = (value: JsonValue, key: string): {readonly value: JsonValue} | nu
 	return isMapping(value) && Object.hasOwn(value, key) ? {value: value[key]!} : null;
 };
 
-/** What stands at a JSON pointer, in a box, since null is a value; null where nothing does. */
+/** Returns null if the path does not exist. The value is wrapped because it can itself be null. */
 export const valueAtPointer = (root: JsonValue, pointer: string): {readonly value: JsonValue} | null => {
 	let found: {readonly value: JsonValue} | null = {value: root};
 	for (const key of keysIn(pointer)) {
@@ -55,7 +53,7 @@ const editedMapping = (mapping: Mapping, key: string, edit: Edit): JsonValue | u
 	return edit.op === 'remove' ? Object.fromEntries(entries.filter(([name]) => name !== key)) : Object.fromEntries(isThere ? entries.map(([name, old]) => [name, name === key ? edit.value : old]) : [...entries, [key, edit.value]]);
 };
 
-/** A document with one place in it edited; undefined where there is no such place. */
+/** Returns an edited copy, or undefined if the path does not exist. */
 const editedAt = (value: JsonValue, keys: readonly string[], edit: Edit): JsonValue | undefined => {
 	const [key, ...rest] = keys;
 	if (key === undefined) {
@@ -72,10 +70,10 @@ const editedAt = (value: JsonValue, keys: readonly string[], edit: Edit): JsonVa
 	return isList(value) ? editedList(value, key, own) : (isMapping(value) ? editedMapping(value, key, own) : undefined);
 };
 
-/** What a patch makes of a document, or the first operation that it stops at. */
+/** The patched document, or the first operation that failed. */
 export type Patched = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly failed: JsonPatchOperation};
 
-/** Carries out a JSON patch as the API server does (RFC 6902): all of its operations or none. */
+/** Applies a JSON Patch atomically, as the API server does (RFC 6902). */
 export const applyJsonPatch = (document: JsonValue, patch: JsonPatch): Patched => {
 	let value = document;
 	for (const operation of patch) {

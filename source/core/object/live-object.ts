@@ -2,7 +2,6 @@ import {isApiObject, textAt, textsAt} from './api-value.ts';
 import type {Writer} from './stored-object.ts';
 import {writersOf} from './writers.ts';
 
-/** What a live object says about itself, without its content. */
 export type LiveObject = {
 	readonly uid: string | null;
 	readonly resourceVersion: string | null;
@@ -11,7 +10,7 @@ export type LiveObject = {
 	readonly writers: readonly Writer[];
 };
 
-/** What the metadata of a parsed API object says; null for something without metadata. */
+/** Returns null if the value has no `metadata`. */
 export const liveObjectOf = (value: unknown): LiveObject | null => {
 	if (!isApiObject(value) || !isApiObject(value['metadata'])) {
 		return null;

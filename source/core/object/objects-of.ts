@@ -1,20 +1,18 @@
-/** Finds the objects in a parsed value. */
 import {isApiObject, textAt, type ApiObject} from './api-value.ts';
 
-/** One object with its text, where it stands, and what its list says it is. */
+/** An object found in a file, with its source text, its location and the kind implied by its List. */
 export type Candidate = {
 	readonly value: ApiObject;
 	readonly raw: () => string;
 	readonly origin: string;
 	readonly kindHint: string | null;
-	/** The apiVersion of the list of one kind that it is an item of. */
+	/** The apiVersion of the enclosing typed list, such as a SecretList. */
 	readonly versionHint: string | null;
 };
 
-/** Where a value came from; the same words as of a candidate. */
 type Source = Omit<Candidate, 'value'>;
 
-/** Lists within lists beyond this depth are left out. */
+/** Lists nested deeper than this are ignored. */
 const deepestList = 4;
 
 const watchEvents = new Set<string | null>(['ADDED', 'MODIFIED', 'DELETED']);
@@ -24,7 +22,7 @@ const itemKind = (listKind: string | null): string | null => {
 	return kind === '' ? null : kind;
 };
 
-/** The JSON of an item; the text of its document where it is nested too deeply to be printed. */
+/** Falls back to the text of the whole document if the item is too deeply nested to serialize. */
 const jsonOf = (value: unknown, document: () => string): string => {
 	try {
 		return JSON.stringify(value);
@@ -37,7 +35,7 @@ const itemsOf = (items: readonly unknown[], source: Source, depth: number): read
 	? []
 	: items.flatMap((item, index) => objectsOf(item, {...source, raw: () => jsonOf(item, source.raw), origin: `${source.origin}[${index}]`}, depth + 1));
 
-/** The objects of a value: itself, or the items of a List (also of one without its kind) or an array, or the object of a watch event. */
+/** Unwraps Lists (with or without a kind), arrays and watch events into individual objects. */
 export const objectsOf = (value: unknown, source: Source, depth = 0): readonly Candidate[] => {
 	if (Array.isArray(value)) {
 		return itemsOf(value, source, depth);

@@ -1,14 +1,14 @@
 import {Buffer} from 'node:buffer';
 import {objectAt, textAt, type ApiObject} from './api-value.ts';
 
-/** Helm reads this key of `data`, and no other. */
+/** The only key in `data` that Helm reads. */
 const payloadKey = 'release';
 
 /**
-The payload of a Secret or ConfigMap, as the API shows it; null when there is none.
-
-`stringData` of a hand-written Secret has one layer of base64 less and wins over `data`, as on an API server; the layer is added here. What stands in `binaryData` of a ConfigMap Helm does not read.
-*/
+ * Returns the payload of a Secret or ConfigMap as the API would return it, or null if there is none.
+ * As on the API server, a Secret's `stringData` overrides `data` and is base64-encoded. Helm does not read a
+ * ConfigMap's `binaryData`.
+ */
 export const payloadOf = (value: ApiObject, kind: 'Secret' | 'ConfigMap'): string | null => {
 	const plain = kind === 'Secret' ? textAt(objectAt(value, 'stringData'), payloadKey) : null;
 	return plain === null ? textAt(objectAt(value, 'data'), payloadKey) : Buffer.from(plain).toString('base64');

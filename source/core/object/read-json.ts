@@ -2,14 +2,14 @@ import {Buffer} from 'node:buffer';
 import {createJsonCursor, skipSpace} from '../record/json-cursor.ts';
 import {skipValue} from '../record/json-value.ts';
 
-/** A value out of a text, with its own text and the line that it begins on, counted from 1 in the text that was read. */
+/** A parsed value with its source text and 1-based starting line. */
 export type ReadValue = {readonly value: unknown; readonly text: string; readonly line: number};
 
 export type ReadFault = {readonly message: string; readonly line: number};
 
 export type ReadValues = {readonly values: readonly ReadValue[]; readonly faults: readonly ReadFault[]};
 
-const messages = {character: 'this is not JSON', end: 'the JSON ends early', depth: 'the JSON is nested too deeply'} as const;
+const messages = {character: 'invalid JSON', end: 'unexpected end of JSON', depth: 'the JSON is nested too deeply'} as const;
 
 const single = (text: string): ReadValue | null => {
 	try {
@@ -19,7 +19,7 @@ const single = (text: string): ReadValue | null => {
 	}
 };
 
-/** Tells the line of an offset; each offset must lie behind the one before. */
+/** Returns a function that maps offsets to line numbers. It must be called with increasing offsets. */
 const createLineCounter = (bytes: Uint8Array): ((offset: number) => number) => {
 	let line = 1;
 	let counted = 0;
@@ -43,10 +43,9 @@ const nextStart = (bytes: Uint8Array, from: number): number => {
 };
 
 /**
-Reads one JSON value, or several behind each other or line by line, as tools stream them.
-
-A broken value is a fault with its line; reading goes on at the next line that begins with a bracket.
-*/
+ * Parses one JSON value or a stream of concatenated or newline-delimited values. After a syntax error, parsing resumes
+ * at the next line that starts with a bracket.
+ */
 export const readJsonValues = (text: string): ReadValues => {
 	const whole = single(text);
 	if (whole !== null) {

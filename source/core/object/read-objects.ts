@@ -1,4 +1,3 @@
-/** Reads the objects of a dump: YAML or JSON, Lists, many documents, streams. */
 import {readYaml} from '../manifest/read-yaml.ts';
 import {tooDeep} from '../manifest/yaml/compose.ts';
 import {objectAt, textAt} from './api-value.ts';
@@ -10,7 +9,7 @@ import {recordKindOf, type RecordKind} from './record-kind.ts';
 import {countLines, splitDocuments, type DocumentText} from './split-documents.ts';
 import type {StoredObject, StoredRecord} from './stored-object.ts';
 
-/** An object that is no record. */
+/** A Kubernetes object that is not a release record. */
 export type OtherObject = {
 	readonly apiVersion: string | null;
 	readonly kind: string | null;
@@ -19,7 +18,7 @@ export type OtherObject = {
 	readonly value: unknown;
 };
 
-/** A part of the text that could not be read, by its line in the whole text; `record` is the record that this part names, if it names one. */
+/** `line` is relative to the whole file. `record` is the release record named in the invalid document, if any. */
 export type ObjectsFault = {readonly message: string; readonly line: number; readonly record: string | null};
 
 export type ReadObjects = {
@@ -28,7 +27,7 @@ export type ReadObjects = {
 	readonly faults: readonly ObjectsFault[];
 };
 
-/** An object without a name is still a record when its payload says so; it is known by where it was read from. */
+/** An object without a name can still contain a release payload. It is identified by its origin instead. */
 const nameless = (kind: RecordKind, origin: string): StoredObject => ({
 	driver: kind === 'Secret' ? 'secret' : 'configmap',
 	kind,
@@ -64,7 +63,7 @@ const toOther = ({value, kindHint, versionHint}: Candidate): OtherObject | null 
 /** Text without any of these keys cannot be a Kubernetes object, so its syntax errors do not matter. */
 const objectKey = /\b(?:apiVersion|kind|metadata|items|data|stringData|release)["']?[\t ]{0,100}:/v;
 
-/** Uses the Helm-exact reader: kubectl writes and reads dumps with the same YAML library as Helm. */
+/** Uses the Helm-compatible parser, because kubectl uses the same YAML library as Helm. */
 const readYamlValue = (text: string): ReadValues => {
 	if (!objectKey.test(text)) {
 		return {values: [], faults: []};
@@ -73,10 +72,10 @@ const readYamlValue = (text: string): ReadValues => {
 	const yaml = readYaml(text);
 	return yaml.ok
 		? {values: [{value: yaml.value, text, line: 1}], faults: []}
-		: {values: [], faults: [{message: yaml.message === tooDeep ? 'it is nested too deeply' : `this is not YAML: ${yaml.message}`, line: countLines(text.trimEnd().slice(0, yaml.offset)) + 1}]};
+		: {values: [], faults: [{message: yaml.message === tooDeep ? 'it is nested too deeply' : `invalid YAML: ${yaml.message}`, line: countLines(text.trimEnd().slice(0, yaml.offset)) + 1}]};
 };
 
-/** YAML in flow style begins like JSON. */
+/** Falls back to YAML if JSON parsing fails, because flow-style YAML also starts with a bracket. */
 const readDocument = (text: string): ReadValues => {
 	if (!/^\s*[\[\{]/v.test(text)) {
 		return readYamlValue(text);
@@ -89,20 +88,21 @@ const readDocument = (text: string): ReadValues => {
 
 const recordName = /sh\.helm\.release\.v\d{1,4}\.[\-.0-9a-z]{1,60}\.v\d{1,10}/v;
 
-/** The faults by their lines in the whole text. Where the text names a record, the first fault is that record's. */
+/** Makes line numbers relative to the file. If the document names a record, the first error is attributed to it. */
 const faultsOf = ({faults}: ReadValues, text: string, firstLine: number): readonly ObjectsFault[] => {
 	const named = faults.length === 0 ? undefined : recordName.exec(text)?.[0];
 	return faults.map(({message, line}, index) => ({message, line: firstLine + line - 1, record: index === 0 ? named ?? null : null}));
 };
 
 /**
-Reads all objects of a text: those that are records, those that are not, and the parts that could not be read, none of which keeps the rest from being read.
-
-`origin` names the text; each record's origin adds its document (`dump.yaml#2`) and its place in a list (`dump.yaml#1/items[3]`). A record's `raw` is the text of its document, or, for an item of a list, its JSON. Values that are no API objects (a values file, a number) are in none of the three.
-*/
+ * Parses YAML or JSON into release records, other objects and parse errors. An invalid document does not affect the
+ * others, and values that are not Kubernetes objects are ignored.
+ * `origin` names the input; each record adds its document number and list position (`dump.yaml#1/items[3]`). A record's
+ * `raw` is the text of its document, or its JSON if it is a list item.
+ */
 export const readObjects = (text: string, origin: string): ReadObjects => readSections([{text: text.replace(/^\u{FEFF}/v, ''), line: 1}], origin);
 
-/** Like `readObjects`, for several sections of one file. Documents are numbered across all of them. */
+/** Like `parseObjectDump`, for several sections of one file. Documents are numbered across all of them. */
 export const readSections = (sections: readonly DocumentText[], origin: string): ReadObjects => {
 	const documents = sections.flatMap(section => splitDocuments(section.text).map(({text, line}) => ({text, line: section.line + line - 1})));
 	const candidates: Array<readonly Candidate[]> = [];
@@ -116,7 +116,7 @@ export const readSections = (sections: readonly DocumentText[], origin: string):
 			candidates.push(objectsOf(value, {raw: () => raw, origin: `${origin}#${position}`, kindHint: null, versionHint: null}));
 		}
 
-		// A document that could not be read keeps its number
+		// An invalid document still counts toward the numbering.
 		position += Number(read.values.length === 0 && read.faults.length > 0);
 	}
 

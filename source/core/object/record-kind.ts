@@ -1,15 +1,14 @@
-/** Tells records from other objects, as Helm selects them and as people rename, copy and strip them. */
 import {isHelm2} from '../record/helm2.ts';
 import {objectAt, textAt, textsAt, type ApiObject} from './api-value.ts';
 import {payloadOf} from './payload-of.ts';
 
 export type RecordKind = 'Secret' | 'ConfigMap';
 
-/** How gzip begins in base64, once and twice; what Helm 3 and 4 write begins with one of them. */
+/** Every payload written by Helm 3 or 4 starts with the gzip magic bytes, base64-encoded once or twice. */
 const gzipInBase64 = /^\s*H4sI/v;
 const gzipInBase64Twice = /^\s*SDRzS/v;
 
-/** Kinds that say nothing of what is stored: none at all, or a metadata-only answer. */
+/** A missing kind or a metadata-only response does not say whether the object is a Secret or a ConfigMap. */
 const openKinds: ReadonlySet<string | null> = new Set([null, 'PartialObjectMetadata']);
 
 const isClaimed = (value: ApiObject): boolean => {
@@ -19,16 +18,15 @@ const isClaimed = (value: ApiObject): boolean => {
 	return labels['owner'] === 'helm' || name.startsWith('sh.helm.') || (textAt(value, 'type') ?? '').startsWith('helm.sh/') || isHelm2({labels, name});
 };
 
-/** Whether the payload itself says what it is, once or twice in base64. */
 const isPayload = (payload: string | null): boolean => payload !== null && (gzipInBase64.test(payload) || gzipInBase64Twice.test(payload));
 
 const guessKind = (value: ApiObject): RecordKind => textAt(value, 'type') === null && gzipInBase64.test(payloadOf(value, 'ConfigMap') ?? '') ? 'ConfigMap' : 'Secret';
 
 /**
-The kind of record that an object is; null for an object that is none.
-
-Helm looks at the label `owner=helm` alone, so any Secret or ConfigMap that carries it counts. So does one by its name, by its type, by Tiller's labels, or by a payload under `release` that begins as gzip in base64: these are records that lost their labels. Where the kind is not said, `kindHint` (that of the list) or the payload decides.
-*/
+ * Returns the storage kind of a release record, or null if the object is not a record.
+ * Helm only checks the label `owner=helm`. Records that lost their labels are also recognized, by name, type, Tiller
+ * labels or a gzip payload under `release`. If the object has no kind, it is inferred from `kindHint` or the payload.
+ */
 export const recordKindOf = (value: ApiObject, kindHint: string | null): RecordKind | null => {
 	const kind = textAt(value, 'kind') ?? kindHint;
 	if (kind === 'Secret' || kind === 'ConfigMap') {

@@ -1,4 +1,3 @@
-/** The release and revision that a record's name stands for. */
 export type RecordName = {readonly release: string; readonly revision: number};
 
 const helmPattern = /^sh\.helm\.release\.v1\.(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/v;
@@ -10,11 +9,10 @@ const read = (pattern: RegExp, name: string): RecordName | null => {
 };
 
 /**
-Reads `sh.helm.release.v1.RELEASE.vREVISION`; null for every other name.
-
-It splits at the last `.v`, since a release's name may hold one. Helm writes no leading zero, so `.v07` names no revision.
-*/
+ * Parses `sh.helm.release.v1.RELEASE.vREVISION`, or returns null. Splits at the last `.v` because a release name can
+ * contain one. Helm never writes leading zeros, so `.v07` is rejected.
+ */
 export const parseRecordName = (name: string): RecordName | null => read(helmPattern, name);
 
-/** Reads `RELEASE.vREVISION`, the form of Helm 2; null for every other name. */
+/** Parses the Helm 2 format `RELEASE.vREVISION`, or returns null. */
 export const parseTillerName = (name: string): RecordName | null => read(tillerPattern, name);

@@ -1,4 +1,4 @@
 import type {Driver} from './stored-object.ts';
 
-/** The resource that rights on Helm's records are about, in the core group. */
+/** Returns the core API resource that stores release records, for use in RBAC checks. */
 export const recordResource = (driver: Driver): 'configmaps' | 'secrets' => driver === 'configmap' ? 'configmaps' : 'secrets';

@@ -1,6 +1,5 @@
 import {isApiObject, objectAt, textAt, textsAt, type ApiObject} from './api-value.ts';
 
-/** Whether an object is selected. */
 export type Selects = (object: ApiObject) => boolean;
 
 /** One entry of `matchExpressions`. Every other form of label selector reduces to these. */
@@ -34,7 +33,7 @@ const labelTerm = (term: string): Selects | null => {
 	return exists === undefined ? null : selectBy(exists['key']!, exists['not'] === '!' ? 'DoesNotExist' : 'Exists');
 };
 
-/** The text at a path of keys; empty where there is none, as the API server takes it. */
+/** Treats a missing field as an empty string, as the API server does. */
 const fieldAt = (object: ApiObject, keys: readonly string[]): string => {
 	const [key = '', ...rest] = keys;
 	if (rest.length === 0) {
@@ -50,7 +49,7 @@ const fieldTerm = (term: string): Selects | null => {
 	return equal === undefined ? null : object => (fieldAt(object, equal['path']!.split('.')) === equal['value']) === (equal['operator'] !== '!=');
 };
 
-/** Cuts at commas, but for those between the values of one term. */
+/** Splits at commas outside parentheses. */
 const termsOf = (selector: string): readonly string[] => {
 	const terms: string[] = [''];
 	let isInside = false;
@@ -71,8 +70,15 @@ const all = (selector: string | null, read: (term: string) => Selects | null): S
 	return terms.includes(null) ? null : object => terms.every(term => term!(object));
 };
 
-/** Reads a label selector as the API server does: `a=b`, `a!=b`, `a in (b,c)`, `a notin (b,c)`, `a`, `!a`, joined by commas; what lacks a label is no other value's. Null for a text that is none; no selector selects everything. */
+/**
+ * Parses comma-separated `a=b`, `a!=b`, `a in (b,c)`, `a notin (b,c)`, `a` and `!a` terms. As on the API server, `!=`
+ * and `notin` match objects without the label, and an empty selector matches everything. Returns null if the selector
+ * is invalid.
+ */
 export const labelSelector = (selector: string | null): Selects | null => all(selector, labelTerm);
 
-/** Reads a field selector: `metadata.name=api`, `type!=Normal`, joined by commas. The API server knows some paths of each kind, this one all. Null for a text that is none. */
+/**
+ * Parses a selector such as `metadata.name=api,type!=Normal`, or returns null if it is invalid. Unlike the API server,
+ * it accepts any field path.
+ */
 export const fieldSelector = (selector: string | null): Selects | null => all(selector, fieldTerm);

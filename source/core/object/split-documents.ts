@@ -1,13 +1,12 @@
-/** One document of a YAML or JSON text, with the number of its first line, counted from 1. */
+/** One YAML or JSON document and its 1-based starting line. */
 export type DocumentText = {readonly text: string; readonly line: number};
 
-/** A line that can only be a document marker: whatever stands inside of a document is indented, or no YAML. */
+/** Valid YAML cannot contain an unindented `---` or `...` inside a document, so splitting there is safe. */
 const marker = /^(?:---(?=[\t\n\r ]|$)|\.\.\.[\t ]*(?=\r?\n|$))/gmv;
 
-/** A line with something on it but a comment. */
+/** Matches a line that is neither blank nor a comment. */
 const content = /^[\t ]*[^\s#]/mv;
 
-/** How many line breaks a text holds. */
 export const countLines = (text: string): number => {
 	let count = 0;
 	for (let index = text.indexOf('\n'); index !== -1; index = text.indexOf('\n', index + 1)) {
@@ -18,10 +17,9 @@ export const countLines = (text: string): number => {
 };
 
 /**
-Cuts a text at its document markers, so that one broken document leaves the others whole.
-
-What follows `---` on its line belongs to the document. Documents of nothing but blanks and comments are left out.
-*/
+ * Splits text at document markers so that each document can be parsed independently. Text after `---` on the same line
+ * belongs to the new document. Documents with only whitespace and comments are dropped.
+ */
 export const splitDocuments = (text: string): readonly DocumentText[] => {
 	const documents: DocumentText[] = [];
 	let start = 0;

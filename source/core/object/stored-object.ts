@@ -1,38 +1,35 @@
-/** Where Helm keeps its records. */
 export type Driver = 'secret' | 'configmap' | 'sql';
 
-/** One entry of `metadata.managedFields`: who wrote which part of an object, by the server's own account. */
+/** One entry of `metadata.managedFields`, without its field set. */
 export type Writer = {
 	readonly manager: string;
 	readonly operation: string;
 	readonly subresource: string | null;
-	/** RFC 3339 as the server wrote it; entries of `scale` and of migrated objects have none (seen on 1.37.2). */
+	/** RFC 3339. Null for the `scale` subresource and for migrated objects (verified on Kubernetes 1.37.2). */
 	readonly time: string | null;
 };
 
 /**
-The storage object around a record, from its metadata alone.
-
-A list of metadata, a dump and a full read all give this. Nothing in it proves anything about the body: labels can lie.
-*/
+ * The metadata of the Secret or ConfigMap that stores a release record. Its labels may disagree with the record body.
+ */
 export type StoredObject = {
 	readonly driver: Driver;
 	readonly kind: 'Secret' | 'ConfigMap';
 	readonly namespace: string | null;
 	readonly name: string;
-	/** Null in dumps that were stripped of server metadata; such an object is known by its origin. */
+	/** Null in files without server metadata, where `origin` identifies the object instead. */
 	readonly uid: string | null;
 	readonly resourceVersion: string | null;
-	/** The Secret's type; null for a ConfigMap and where only metadata was asked for. */
+	/** The Secret type. Null for ConfigMaps and metadata-only responses. */
 	readonly type: string | null;
 	readonly labels: Readonly<Record<string, string>>;
 	/** Set for a payload that came without its Secret: the real labels are unknown, and `labels` repeats the body. */
 	readonly hasInferredLabels?: true;
 	readonly annotations: Readonly<Record<string, string>>;
-	/** `creationTimestamp`: RFC 3339 with second resolution, the server's clock. */
+	/** The `creationTimestamp`: RFC 3339 with one-second resolution, from the server's clock. */
 	readonly createdAt: string | null;
 	readonly writers: readonly Writer[];
-	/** File and position (document, item) that it was read from; null when it came from an API server. */
+	/** The file, document and list item it was read from. Null if it came from the API server. */
 	readonly origin: string | null;
 };
 
@@ -40,14 +37,14 @@ export type StoredObject = {
 export type StoredRecord = {
 	readonly object: StoredObject;
 	/**
-	The `release` value as the API shows it: for a Secret with its outer base64, for a ConfigMap without one. Null when the key is missing.
-	*/
+	 * The `release` value as the API returns it, including a Secret's outer base64 layer. Null if the key is missing.
+	 */
 	readonly payload: string | null;
-	/** The whole object as it was given, byte for byte, for backups. */
+	/** The original object, byte for byte, for backups. */
 	readonly raw: string;
 };
 
-/** A key that is equal for two readings of the same state of the same object, to cache what was decoded from it. */
+/** Identifies one version of one object, for caching its decoded record. */
 export const stateKey = (object: StoredObject): string => object.uid === null
 	? `${object.origin ?? ''}#${object.kind}/${object.namespace ?? ''}/${object.name}`
 	: `${object.uid}@${object.resourceVersion ?? ''}`;

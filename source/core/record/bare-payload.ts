@@ -1,5 +1,4 @@
-/** Recognises a payload that was cut out of its object, at whichever layer. */
-/* eslint-disable no-bitwise -- the check of a zlib header */
+/* eslint-disable no-bitwise -- needed to validate a zlib header */
 import {Buffer} from 'node:buffer';
 import {decodeBase64} from './base64.ts';
 import type {EntryLayer} from './decode-payload.ts';
@@ -7,26 +6,25 @@ import {hasGzipMagic} from './gzip-header.ts';
 import type {Span} from './json-value.ts';
 import {readRelease} from './read-release.ts';
 
-/** A payload and the layer that it begins with. */
+/** A release payload copied out of its Secret or ConfigMap, and its outermost encoding layer. */
 export type BarePayload = {readonly entry: EntryLayer; readonly bytes: Uint8Array};
 
-/** How gzip begins in base64 (`H4sI`), and in base64 of that. */
+/** The gzip magic bytes, base64-encoded once (`H4sI`) or twice (`SDRzS`). */
 const packedStart = /^(?:H4sI|SDRzS)/v;
 const severalPacked = /\s(?=H4sI|SDRzS)/v;
 
-/** How a JSON object begins in base64, and in base64 of that: `{"`, `{` and a blank or line break. */
+/** The start of a JSON object (`{` followed by a quote or whitespace), base64-encoded once or twice. */
 const jsonStart = /^(?:eyJ|eyA|ewo|ew0K|ewk|ZXlK|ZXlB|ZXdv|ZXcwS|ZXdr)/v;
 
-/** A word that begins by chance as a payload does is shorter. */
+/** Rules out ordinary words that happen to start like a payload. */
 const shortestStart = 12;
 
 const isFirstByte = (bytes: Uint8Array, span: Span | undefined, byte: number): boolean => span !== undefined && bytes[span.start] === byte;
 
 /**
-Whether bytes are the JSON of a release, as far as they go: a manifest, a status or a chart's metadata is among its keys.
-
-`helm get metadata -o json` has a `chart` too, an OpenAPI document an `info`, but neither looks like this inside.
-*/
+ * Checks whether possibly truncated JSON has a release's manifest, status or chart metadata. Top-level keys are not
+ * enough: `helm get metadata -o json` also has `chart`, and an OpenAPI document has `info`.
+ */
 export const isReleaseJson = (bytes: Uint8Array): boolean => {
 	if (!/^\s*\{/v.test(Buffer.from(bytes.subarray(0, 64)).toString('latin1'))) {
 		return false;
@@ -46,7 +44,7 @@ const isOtherCompression = (bytes: Uint8Array): boolean => {
 
 const isContent = (bytes: Uint8Array): boolean => hasGzipMagic(bytes) || isOtherCompression(bytes) || isReleaseJson(bytes);
 
-/** The bytes of the whole groups before the first fault, to see what a damaged text was. */
+/** Decodes the complete base64 groups before the first error, so that damaged input can still be identified. */
 const decodeStart = (text: string): Uint8Array => {
 	const decoded = decodeBase64(text);
 	return decoded.ok ? decoded.bytes : Buffer.from(text.slice(0, Math.floor(decoded.fault.offset / 4) * 4), 'base64');
@@ -72,7 +70,7 @@ const entryOf = (text: string): EntryLayer | null => {
 	return twice.length > 0 && isContent(twice) ? 'outer-base64' : null;
 };
 
-/** Quotes and commas around a payload come with it out of JSON or a shell. */
+/** Strips the quotes and trailing comma that come with a payload copied from JSON or a shell. */
 const unquote = (text: string): string => {
 	const trimmed = text.trim();
 	const bare = trimmed.endsWith(',') ? trimmed.slice(0, -1) : trimmed;
@@ -81,10 +79,9 @@ const unquote = (text: string): string => {
 };
 
 /**
-The payloads that a text is made of, when it is nothing else: base64 of either layer, one or several behind each other as `kubectl -o jsonpath` prints them, or the JSON of a release. Empty for any other text.
-
-A damaged payload counts while its beginning is still there.
-*/
+ * Parses text that consists only of release JSON or of base64 payloads, as `kubectl -o jsonpath` prints them. Returns
+ * an empty list for other text. A damaged payload is accepted if its start is intact.
+ */
 export const barePayloadsOf = (text: string): readonly BarePayload[] => {
 	const trimmed = unquote(text);
 	if (trimmed.startsWith('{')) {

@@ -1,4 +1,3 @@
-/** Records made of a payload alone: decoded, and put into a Secret made up for them. */
 import {Buffer} from 'node:buffer';
 import {readYaml} from '../manifest/read-yaml.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
@@ -11,14 +10,14 @@ import type {DecodedRecord, Fault, Release} from './types.ts';
 /** `stripped` names what had to be removed before the payload decoded. */
 export type BareRecord = {readonly stored: StoredRecord; readonly decoded: DecodedRecord; readonly stripped?: string};
 
-/** The payload as a Secret holds it, whatever layer it was cut at. */
+/** Adds any missing base64 layers, so that the payload is encoded as in a Secret. */
 const asSecretPayload = ({entry, bytes}: BarePayload): string => {
 	const text = Buffer.from(bytes);
 	const inner = entry === 'gzip' ? Buffer.from(text.toString('base64')) : text;
 	return entry === 'outer-base64' ? text.toString() : inner.toString('base64');
 };
 
-/** The name that Helm would give the object; empty when the body does not say it. */
+/** Returns the name Helm would give the Secret, or an empty string if the release has no name. */
 const nameOf = (release: Release | null): string => release?.name === undefined || release.name === null ? '' : `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
 
 const storeBare = (payload: BarePayload, release: Release | null, origin: string): StoredRecord => ({
@@ -41,10 +40,10 @@ const storeBare = (payload: BarePayload, release: Release | null, origin: string
 	raw: payload.entry === 'gzip' ? asSecretPayload(payload) : Buffer.from(payload.bytes).toString(),
 });
 
-/** A copy of a payload is damaged more often than the record that it was copied from. */
+/** A pasted payload is more likely to be damaged than the record it was copied from. */
 const askForCluster = (fault: Fault | null): Fault | null => fault === null || fault.layer === 'release' || fault.helm === 'reads'
 	? fault
-	: {...fault, hint: `First see whether the record in the cluster is the same; a copy may have lost something. ${fault.hint}`};
+	: {...fault, hint: `This copy may be incomplete, so first compare it with the record in the cluster. ${fault.hint}`};
 
 export const decodeBare = (payload: BarePayload, origin: string, limits: DecodeLimits): BareRecord => {
 	const body = decodePayload(payload.bytes, payload.entry, limits);
@@ -72,7 +71,7 @@ const statusYamlToJson = (text: string): string => {
 
 type Repair = {readonly text: string; readonly stripped?: string};
 
-/** Readings to try for a payload that does not decode. The gzip checksum rules out a wrong guess. */
+/** Lists candidate repairs for a payload that does not decode. The gzip checksum rules out a wrong guess. */
 const listRepairs = (text: string, {release}: DecodedRecord): readonly Repair[] => {
 	if (release !== null) {
 		// `helm status` drops the chart and adds live resources, which Helm cannot decode in a stored record.

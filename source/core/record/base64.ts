@@ -1,8 +1,11 @@
-/** Base64 as strict as Go's `base64.StdEncoding`, which Helm uses: Node's own decoder takes URL-safe letters, junk and missing padding, and would read what Helm refuses. */
-/* eslint-disable no-bitwise -- base64 is bits */
+/**
+ * Decodes base64 as strictly as Go's `base64.StdEncoding`, which Helm uses. Node's decoder accepts URL-safe characters,
+ * invalid characters and missing padding, all of which Helm rejects.
+ */
+/* eslint-disable no-bitwise -- base64 decoding requires bit operations */
 import {Buffer} from 'node:buffer';
 
-/** Where the text stops being base64: `character` for a byte that has no place there, `end` for a text that is cut. The offset is the one that Go reports. */
+/** `character` means an invalid byte and `end` means truncated input. The offset matches the one Go reports. */
 export type Base64Fault = {readonly reason: 'character' | 'end'; readonly offset: number};
 
 export type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Fault};
@@ -11,7 +14,7 @@ const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const invalid = 0xFF;
 const padding = 0x3D;
 
-/** The six bits of each byte of the alphabet, 0xFF for every other byte. */
+/** Maps each base64 character to its 6-bit value, and every other byte to 0xFF. */
 export const base64Digits: Uint8Array = (() => {
 	const digits = new Uint8Array(256).fill(invalid);
 	for (let index = 0; index < alphabet.length; index++) {
@@ -33,7 +36,7 @@ const skipLineBreaks = (source: Uint8Array, position: number): number => {
 
 const refuse = (reason: Base64Fault['reason'], offset: number): Base64Result => ({ok: false, fault: {reason, offset}});
 
-/** After the first `=` of a group with `digits` digits in it: where the text ends, or why not. */
+/** Validates the input after the first `=` of a group that has `digits` characters. */
 const endOfPadding = (source: Uint8Array, position: number, digits: number): Base64Fault | null => {
 	if (digits < 2) {
 		return {reason: 'character', offset: position - 1};
@@ -56,7 +59,7 @@ const endOfPadding = (source: Uint8Array, position: number, digits: number): Bas
 	return position < source.length ? {reason: 'character', offset: position} : null;
 };
 
-/** The state machine of Go's decoder, byte by byte: the answer for line breaks and for anything that is broken. */
+/** Follows Go's decoder byte by byte. Used for input that has line breaks or is invalid. */
 const decodeSlowly = (source: Uint8Array): Base64Result => {
 	const bytes = new Uint8Array(Math.ceil(source.length / 4) * 3);
 	let length = 0;
@@ -103,17 +106,18 @@ const decodeSlowly = (source: Uint8Array): Base64Result => {
 	return digits === 0 ? {ok: true, bytes: bytes.subarray(0, length)} : refuse('end', source.length - digits);
 };
 
-/** The size that a text without line breaks must decode to, were every character in place. */
+/** Assumes valid base64 without line breaks. */
 const expectedLength = (text: string): number => {
 	const pads = text.endsWith('==') ? 2 : Number(text.endsWith('='));
 	return (text.length / 4 * 3) - pads;
 };
 
 /**
-Decodes standard base64: padded, only CR and LF ignored, spare bits of the last digit not looked at.
-
-Node's decoder drops what it does not know, so its answer is shorter than expected whenever a byte is out of place; only the URL-safe letters need a look of their own. Then, and for line breaks, the slow way decides as Go does. The text goes through bytes first: on a string with characters above U+00FF Node's decoder looks at their low byte alone.
-*/
+ * Decodes standard padded base64, ignoring only CR, LF and the unused bits of the last character.
+ * Node's decoder is the fast path. It drops invalid characters, so a short result reveals them; only URL-safe
+ * characters need a separate check. The input is converted to bytes first because Node reads only the low byte of
+ * characters above U+00FF.
+ */
 export const decodeBase64 = (input: string | Uint8Array): Base64Result => {
 	const source = typeof input === 'string' ? Buffer.from(input) : Buffer.from(input.buffer, input.byteOffset, input.byteLength);
 	const text = source.toString('latin1');

@@ -2,10 +2,9 @@ import {defineKey} from './define-key.ts';
 import type {JsonValue, Release} from './types.ts';
 import {isMapping, type Mapping} from './json-kinds.ts';
 
-/** A table whose keys are being settled; a `Map`, so that no key such as `__proto__` means anything. */
+/** Values are merged in a `Map` so that keys such as `__proto__` have no special meaning. */
 type OpenTable = Map<string, JsonValue>;
 
-/** Opens a table. */
 function openTable(table: Mapping): OpenTable {
 	const opened: OpenTable = new Map();
 	for (const [key, value] of Object.entries(table)) {
@@ -15,7 +14,6 @@ function openTable(table: Mapping): OpenTable {
 	return opened;
 }
 
-/** Closes a table, its keys sorted. */
 function closeTable(table: OpenTable): Mapping {
 	const closed: Record<string, JsonValue> = {};
 	for (const key of table.keys().toArray().toSorted()) {
@@ -25,12 +23,15 @@ function closeTable(table: OpenTable): Mapping {
 	return closed;
 }
 
-/** The table without keys whose value is null, at any depth of tables; lists stay as they are. */
+/** Removes null values from nested mappings. Lists are left unchanged. */
 const withoutNulls = (table: Mapping): Mapping => Object.fromEntries(Object.entries(table)
 	.filter(([, value]) => value !== null)
 	.map(([key, value]) => [key, isMapping(value) ? withoutNulls(value) : value]));
 
-/** Lays the user's table over a default one: tables merge, everything else of the user's wins, and null takes a default away (but stays where the default is null, too, or missing). */
+/**
+ * Merges user values over defaults. Mappings are merged recursively and other user values win. A null deletes the
+ * default, but is kept if the default is also null or missing.
+ */
 function coalesce(user: Mapping, defaults: Mapping): Mapping {
 	const merged = openTable(user);
 	for (const [key, value] of Object.entries(defaults)) {
@@ -48,10 +49,12 @@ function coalesce(user: Mapping, defaults: Mapping): Mapping {
 }
 
 /**
-Computes the values of a release from its chart's stored defaults and the user's values, keys sorted as Helm prints them.
-
-Subcharts are not stored; the defaults of a chart with dependencies were merged into its own before it was. At the top level a null of the user's takes the key away whatever the default is. Helm 4 drops nulls of the chart's defaults, Helm 3 keeps them (`pkg/chartutil/coalesce.go` of 3.22.0, `pkg/chart/common/util/coalesce.go` of 4.3.1); `major` says whose answer is wanted.
-*/
+ * Computes a release's values from the stored chart defaults and the user-supplied values, sorted by key as Helm prints
+ * them.
+ * Subcharts are not stored, but their defaults were already merged into the parent chart's. A top-level user null
+ * always deletes the key. Helm 4 drops nulls in chart defaults and Helm 3 keeps them (`pkg/chartutil/coalesce.go` in
+ * 3.22.0, `pkg/chart/common/util/coalesce.go` in 4.3.1); `major` selects the behavior.
+ */
 export function computedValues(release: Pick<Release, 'config' | 'chartValues'>, major: 3 | 4 = 4): Mapping {
 	const merged = openTable(release.config);
 	const keepsNulls = major === 3;

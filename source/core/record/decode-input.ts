@@ -1,4 +1,3 @@
-/** Decodes whatever a person hands over: objects in YAML or JSON, or a payload cut out of one at any of its layers. */
 import type {ObjectsFault} from '../object/read-objects.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
 import {decodeRecord} from './decode-record.ts';
@@ -7,15 +6,15 @@ import {parseInput, type InputLimits, type ParsedInput} from './parse-input.ts';
 import type {DecodedRecord} from './types.ts';
 
 export type DecodedInput = Pick<ParsedInput, 'kind' | 'faults' | 'problems' | 'notes'> & {
-	/** Every record, decoded or with its fault; one that a broken document names is among them. */
+	/** All records, including undecodable ones and those named in a document with a syntax error. */
 	readonly records: readonly DecodedRecord[];
-	/** The stored objects, in the order of `records`. A bare payload stands in a Secret made up for it, named by what its body says. */
+	/** The storage objects, in the order of `records`. A bare payload is wrapped in a synthetic Secret. */
 	readonly stored: readonly StoredRecord[];
-	/** How many objects are no records. */
+	/** The number of objects that are not release records. */
 	readonly others: number;
 };
 
-/** A record that a broken document names: what was lost is the object around it. */
+/** Creates a placeholder for a record whose name appears in a document that could not be parsed. */
 const lostRecord = ({message, line, record}: ObjectsFault): DecodedRecord => ({
 	object: {kind: null, namespace: null, name: record},
 	driver: null,

@@ -1,4 +1,3 @@
-/** Takes a payload apart, layer by layer, from whichever layer it is given at. */
 import {Buffer} from 'node:buffer';
 import {decodeBase64} from './base64.ts';
 import {makeFault} from './fault.ts';
@@ -11,18 +10,17 @@ import {releaseFault} from './release-fault.ts';
 import {toRelease} from './release-from-json.ts';
 import type {DecodedRecord, Fault, Layer, LayerReport, Sizes} from './types.ts';
 
-/** The part of a decoded record that its payload alone decides. */
+/** The fields of a decoded record that depend only on its payload. */
 export type DecodedPayload = Pick<DecodedRecord, 'ok' | 'release' | 'layers' | 'sizes' | 'fault'>;
 
 export type DecodeLimits = {
-	/** Bytes that a record may unpack to. */
+	/** The maximum decompressed size of one record. */
 	readonly maxBytes: number;
 };
 
-/** Where an input begins: `gzip` stands for bytes that Helm's rule takes for gzip or for JSON. */
+/** The layer at which decoding starts. `gzip` also covers uncompressed JSON, which Helm accepts in its place. */
 export type EntryLayer = Extract<Layer, 'outer-base64' | 'base64' | 'gzip'>;
 
-/** What one layer made of its input. */
 type Unpacked = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Fault};
 
 const unpackBase64 = (layer: 'outer-base64' | 'base64', input: Uint8Array): Unpacked => {
@@ -34,14 +32,14 @@ const unpackBase64 = (layer: 'outer-base64' | 'base64', input: Uint8Array): Unpa
 	const {reason, offset} = decoded.fault;
 	const isOuter = layer === 'outer-base64';
 	const lead = lookAlikeOfBase64(input, offset, isOuter);
-	// An API server stores no Secret whose data is not base64, so Helm never meets one
-	const outer = isOuter ? {helm: 'refuses', hint: 'No API server accepts a Secret like this, so the dump was changed on its way. Save the object again.'} as const : {};
+	// The API server rejects a Secret whose data is not base64, so Helm never encounters one.
+	const outer = isOuter ? {helm: 'refuses', hint: 'The API server would reject this Secret, so the file was altered after it was exported. Export the Secret again.'} as const : {};
 	const fault = reason === 'end'
 		? makeFault('truncated-base64', {
 			offset, layer, lead, detail: `it ends after ${input.length} bytes`, ...outer,
 		})
 		: makeFault('bad-base64', {
-			offset, layer, lead, detail: `byte ${nameByte(input[offset] ?? 0)} at ${offset} has no place there`, ...outer,
+			offset, layer, lead, detail: `unexpected byte ${nameByte(input[offset] ?? 0)} at offset ${offset}`, ...outer,
 		});
 	return {ok: false, fault};
 };
@@ -75,10 +73,9 @@ function decodeJson(bytes: Uint8Array, layers: readonly LayerReport[], payload: 
 }
 
 /**
-Decodes a payload as Helm does (`decodeRelease` of `pkg/storage/driver/util.go`, equal in 3.22.0 and 4.3.1), from the given layer on.
-
-Bytes of more than three that begin `1f 8b 08` are gzip, all others are JSON as they stand.
-*/
+ * Decodes a payload as Helm does (`decodeRelease` in `pkg/storage/driver/util.go`, identical in 3.22.0 and 4.3.1). Data
+ * longer than three bytes that starts with `1f 8b 08` is gzip; anything else is treated as JSON.
+ */
 export function decodePayload(input: Uint8Array, entry: EntryLayer, limits: DecodeLimits): DecodedPayload {
 	const layers: LayerReport[] = [];
 	let bytes = input;

@@ -27,29 +27,32 @@ function decodeBody({object, payload}: StoredRecord, limits: DecodeLimits): Deco
 	return {...body, layers: [{layer: 'object', ok: true, bytes: input.length}, ...body.layers]};
 }
 
-/** An object that lost its name was cut by its copyist: a fault in its payload is no news of the cluster. */
+/** An object without a name was truncated when it was copied, so a decode error says nothing about the cluster. */
 const ofFragment = (body: DecodedPayload): DecodedPayload => body.ok || body.fault === null
 	? body
-	: {...body, fault: {...body.fault, hint: 'The object around it is incomplete too, so the dump was cut. Save it again: `kubectl get secret NAME -o yaml`.'}};
+	: {...body, fault: {...body.fault, hint: 'The enclosing object is also incomplete, so the file was truncated. Export it again: `kubectl get secret NAME -o yaml`.'}};
 
-/** The fault of an object that is not what a released Helm writes: told before any fault of its body, since the body may follow other rules. */
+/**
+ * Reports a type or name that no released Helm version writes. This takes precedence over a decode error, because the
+ * body may be in a different format.
+ */
 const foreignFault = ({type, name, labels}: StoredObject, body: Fault | null): Fault | null => {
 	const isTypeForeign = type !== null && type !== recordType;
 	if (!isTypeForeign && (name === '' || parseRecordName(name) !== null)) {
 		return null;
 	}
 
-	const inner = body === null ? '' : `. What it holds, read as a record of \`${recordType}\`, has a fault of its own (${body.code}, layer ${body.layer}): ${body.message.replace(/\.$/v, '')}`;
+	const inner = body === null ? '' : `. Decoding it as \`${recordType}\` also reports an error (${body.code}, layer ${body.layer}): ${body.message.replace(/\.$/v, '')}`;
 	const details = {
-		detail: `it is \`${isTypeForeign ? type : name}\`${inner}`,
+		detail: `found \`${isTypeForeign ? type : name}\`${inner}`,
 		...(labels['owner'] === 'helm'
 			? {helm: body?.helm ?? 'reads'} as const
-			: {helm: 'skips', hint: 'It does not carry the label `owner=helm` either, so Helm does not see it. Find out what wrote it before you touch the release.'} as const),
+			: {helm: 'skips', hint: 'It also lacks the label `owner=helm`, so Helm ignores it. Find out what created it before you change the release.'} as const),
 	};
 	return makeFault(isTypeForeign ? 'foreign-type' : 'foreign-name', details);
 };
 
-/** A Tiller record is recognised, not decoded: that is no fault, and no Helm 3 or 4 would decode it. */
+/** Tiller records are recognized but not decoded. This is not an error, although Helm 3 and 4 cannot read them. */
 const helm2Record = (record: StoredRecord): Omit<DecodedRecord, 'object' | 'driver'> => ({
 	ok: false,
 	release: null,
@@ -61,10 +64,10 @@ const helm2Record = (record: StoredRecord): Omit<DecodedRecord, 'object' | 'driv
 });
 
 /**
-Decodes a stored record as Helm would, and says where that ends.
-
-`ok` is whether Helm would decode it. A fault can stand beside a release: without `info` (`helm list` panics on it), with a key that Helm does not decode, or on an object that no Helm wrote.
-*/
+ * Decodes a stored record as Helm would and reports the layer that failed, if any.
+ * `ok` means that Helm can decode it. The result can have both a release and an error: when `info` is missing (`helm
+ * list` panics), when a field has the wrong type, or when Helm did not write the object.
+ */
 export function decodeRecord(record: StoredRecord, limits: DecodeLimits): DecodedRecord {
 	const {object} = record;
 	const identity = {object: {kind: object.kind, namespace: object.namespace, name: object.name === '' ? null : object.name}, driver: object.driver};

@@ -1,6 +1,6 @@
 import type {JsonValue} from './types.ts';
 
-/** Sets a key of a mapping that is being made, whatever it is called: assigned, `__proto__` would be no key. */
+/** Sets a key safely: a plain assignment to `__proto__` would change the prototype instead. */
 export const defineKey = (mapping: Record<string, JsonValue>, key: string, value: JsonValue): void => {
 	if (key === '__proto__') {
 		Object.defineProperty(mapping, key, {value, enumerable: true, configurable: true, writable: true});

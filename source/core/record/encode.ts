@@ -1,23 +1,21 @@
-/** Writes a record's payload so that Helm 3 and Helm 4 both read it back. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'fflate';
 
-/** What a Secret or ConfigMap may hold, in bytes of base64(gzip): the API server refuses more (seen on 1.37.2). */
+/** The API server's size limit for a Secret or ConfigMap, applied to base64(gzip) (verified on Kubernetes 1.37.2). */
 export const payloadLimit = 1_048_576;
 
 export type Encoded =
-	| {readonly ok: true; /** Base64 of gzip, as a ConfigMap holds it; a Secret has it in base64 once more. */ readonly payload: string}
-	| {readonly ok: false; /** The size that the payload would have. */ readonly bytes: number};
+	| {readonly ok: true; /** Base64-encoded gzip, as stored in a ConfigMap. A Secret adds a second base64 layer. */ readonly payload: string}
+	| {readonly ok: false; /** The size of the oversized payload. */ readonly bytes: number};
 
-/** Offset of the byte that names the operating system, and its value for "unknown", which Go writes. */
+/** Go writes "unknown" in the operating system byte of the gzip header. */
 const systemOffset = 9;
 const unknownSystem = 0xFF;
 
 /**
-Encodes the JSON of a release as Helm does: gzip of level 9 with Go's header (no name, no time), then base64.
-
-Refused when the payload would pass what an API server stores: Helm fails there with `Too long: may not be more than 1048576 bytes`.
-*/
+ * Encodes release JSON as Helm does: gzip level 9 with Go's header (no name or time), then base64. Fails if the payload
+ * exceeds the API server's limit, where Helm reports `Too long: may not be more than 1048576 bytes`.
+ */
 export const encodeRelease = (json: string): Encoded => {
 	const bytes = gzipSync(Buffer.from(json), {level: 9, mtime: 0});
 	bytes[systemOffset] = unknownSystem;

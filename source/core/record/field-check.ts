@@ -1,4 +1,3 @@
-/** Whether a single JSON value is one that a Go field takes. Each check looks at the value that just ended at the cursor. */
 import {Buffer} from 'node:buffer';
 import {base64Digits, decodeBase64} from './base64.ts';
 import {isGoTime} from './go-time.ts';
@@ -12,10 +11,9 @@ const kinds: ReadonlyMap<number, JsonKind> = new Map([
 	[jsonBytes.openObject, 'object'], [jsonBytes.openArray, 'array'], [jsonBytes.quote, 'string'], [0x74, 'boolean'], [0x66, 'boolean'], [0x6E, 'null'],
 ]);
 
-/** The kind of the value that begins at the cursor, by its first byte. */
 export const kindAt = ({bytes, position}: JsonCursor): JsonKind => kinds.get(bytes[position]!) ?? 'number';
 
-/** The shapes that a kind of value may stand for; Go takes an array of small numbers for bytes, too. */
+/** The Go types that each kind of JSON value can decode into. Go also accepts an array of numbers for `[]byte`. */
 export const shapesOf: Readonly<Record<Exclude<JsonKind, 'null'>, ReadonlyArray<Shape['kind']>>> = {
 	object: ['map', 'struct'],
 	array: ['list', 'bytes'],
@@ -26,7 +24,10 @@ export const shapesOf: Readonly<Record<Exclude<JsonKind, 'null'>, ReadonlyArray<
 
 const rawText = ({bytes, position}: JsonCursor, start: number): string => Buffer.from(bytes.buffer, bytes.byteOffset + start, position - start).toString('latin1');
 
-/** Moves past a string that is plain base64 of whole groups, as nearly all of a record's templates are: one look at each byte instead of three. False, without moving, for any other value. */
+/**
+ * Fast path for chart templates: skips a string of complete base64 groups in one pass instead of three. Returns false
+ * without advancing for any other value.
+ */
 export const skipPlainBase64 = (cursor: JsonCursor): boolean => {
 	const {bytes, position} = cursor;
 	if (bytes[position] !== jsonBytes.quote) {
@@ -43,14 +44,14 @@ export const skipPlainBase64 = (cursor: JsonCursor): boolean => {
 	return isPlain;
 };
 
-/** Whether the string from `start` up to the cursor is one that the shape takes. */
+/** Checks whether the string between `start` and the cursor decodes into the given Go type. */
 export const isStringFor = (shape: Shape, cursor: JsonCursor, start: number): boolean => {
 	if (shape.kind === 'bytes') {
 		return decodeBase64(textOf(cursor.bytes, start, cursor.position)).ok;
 	}
 
 	if (shape.kind === 'time' || shape.kind === 'time-or-empty') {
-		// Go looks at the raw text: a time with an escape in it is none
+		// Go parses the raw text, so a time that contains an escape sequence is invalid.
 		const text = rawText(cursor, start).slice(1, -1);
 		return (text === '' && shape.kind === 'time-or-empty') || isGoTime(text);
 	}
@@ -60,7 +61,10 @@ export const isStringFor = (shape: Shape, cursor: JsonCursor, start: number): bo
 
 const integerLimit = 2n ** 63n;
 
-/** Whether the number from `start` up to the cursor fits the shape: no fraction, no exponent, 64 bits for an `int` of Go and eight for a byte. */
+/**
+ * Checks whether the number between `start` and the cursor fits a 64-bit Go `int` or a `byte`. Fractions and exponents
+ * are invalid.
+ */
 export const isNumberFor = (shape: Shape, cursor: JsonCursor, start: number): boolean => {
 	const lexeme = rawText(cursor, start);
 	if (!/^-?\d{1,19}$/v.test(lexeme)) {

@@ -8,5 +8,8 @@ const escapes: ReadonlyMap<string, string> = new Map([
 	['\u{2029}', String.raw`\u2029`],
 ]);
 
-/** Prints a value as Go's encoder does: compact, with `<`, `>`, `&` and the two Unicode line separators escaped, so that what is written looks like what Helm writes. */
+/**
+ * Serializes a value as Go's encoder does, to match Helm's output: compact, with `<`, `>`, `&`, U+2028 and U+2029
+ * escaped.
+ */
 export const toGoJson = (value: JsonValue): string => JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gv, character => escapes.get(character)!);

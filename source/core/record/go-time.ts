@@ -1,4 +1,3 @@
-/** Times as Go's `time.Time` reads them from JSON: what it refuses makes a record undecodable. */
 
 const pattern = /^(?<year>\d{4})-(?<month>\d{2})-(?<day>\d{2})T(?<hour>\d{1,2}):(?<minute>\d{2}):(?<second>\d{2})(?:[,.]\d+)?(?:Z|[+\-](?<zoneHour>\d{2}):(?<zoneMinute>\d{2}))$/v;
 
@@ -7,7 +6,10 @@ const daysIn = (year: number, month: number): number => {
 	return month === 2 ? (isLeap ? 29 : 28) : ([4, 6, 9, 11].includes(month) ? 30 : 31);
 };
 
-/** Whether Go takes the text for an RFC 3339 time: with a zone, an existing day, and (as Go's parser does) an hour of one digit, a comma before the fraction and a zone of 24 hours let through. */
+/**
+ * Checks whether Go's `time.Time` accepts the text as RFC 3339; an invalid time makes a record undecodable. Go requires
+ * a zone and a valid date, but allows a one-digit hour, a comma before the fraction and a 24-hour offset.
+ */
 export const isGoTime = (text: string): boolean => {
 	const groups = pattern.exec(text)?.groups;
 	if (groups === undefined) {

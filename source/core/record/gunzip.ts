@@ -37,7 +37,7 @@ const inflate = (input: Buffer, start: number, maxBytes: number): Member | Gunzi
 		}
 
 		return code === 'Z_BUF_ERROR'
-			? {code: 'truncated-gzip', offset: input.length, detail: 'it ends inside of the compressed data'}
+			? {code: 'truncated-gzip', offset: input.length, detail: 'it ends inside the compressed data'}
 			: {code: 'bad-deflate', offset: null, detail: message};
 	}
 };

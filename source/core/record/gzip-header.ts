@@ -1,4 +1,3 @@
-/** The header of a gzip member (RFC 1952), read as Go's `compress/gzip` reads it. */
 /* eslint-disable no-bitwise -- flags and little-endian numbers */
 import {crc32} from 'node:zlib';
 
@@ -7,16 +6,15 @@ export type GzipHeaderFault = {readonly reason: 'header' | 'end'; readonly offse
 export type GzipHeaderResult = {readonly ok: true; readonly end: number} | {readonly ok: false; readonly fault: GzipHeaderFault};
 
 const fixedSize = 10;
-/** Names and comments of 512 bytes or more, the closing zero included, are refused by Go. */
+/** Go rejects a file name or comment that is not null-terminated within this many bytes. */
 const longestText = 512;
 const flags = {checksum: 2, extra: 4, name: 8, comment: 16};
 
-/** Whether the bytes at `position` begin as a gzip member of method deflate does: the mark that Helm looks for. */
+/** Checks for the gzip magic number and the deflate method byte, as Helm does. */
 export const hasGzipMagic = (bytes: Uint8Array, position = 0): boolean => bytes[position] === 0x1F && bytes[position + 1] === 0x8B && bytes[position + 2] === 0x08;
 
 const refuse = (reason: GzipHeaderFault['reason'], offset: number, detail: string): GzipHeaderResult => ({ok: false, fault: {reason, offset, detail}});
 
-/** Skips the text that a zero byte closes. */
 const skipText = (bytes: Uint8Array, start: number, what: string): GzipHeaderResult => {
 	const window = bytes.subarray(start, start + longestText);
 	const length = window.indexOf(0);
@@ -24,17 +22,17 @@ const skipText = (bytes: Uint8Array, start: number, what: string): GzipHeaderRes
 		return {ok: true, end: start + length + 1};
 	}
 
-	return window.length < longestText ? refuse('end', bytes.length, `it ends inside of the ${what}`) : refuse('header', start, `the ${what} is not closed within ${longestText} bytes`);
+	return window.length < longestText ? refuse('end', bytes.length, `it ends inside the ${what}`) : refuse('header', start, `the ${what} is not terminated within ${longestText} bytes`);
 };
 
 /**
-Reads the header that begins at `start` and gives the position of the compressed data.
-
-Refused as Go refuses: another method than deflate, a name or comment that does not close, a header checksum that is wrong. Reserved flags are not looked at.
-*/
+ * Reads a gzip member header (RFC 1952) and returns the offset of the compressed data. Like Go's `compress/gzip`, it
+ * rejects methods other than deflate, an unterminated name or comment and a wrong header checksum, and ignores reserved
+ * flags.
+ */
 export const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 	if (bytes.length - start < fixedSize) {
-		return refuse('end', bytes.length, 'it ends inside of the header');
+		return refuse('end', bytes.length, 'it ends inside the header');
 	}
 
 	if (!hasGzipMagic(bytes, start)) {
@@ -46,7 +44,7 @@ export const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResu
 	if ((flag & flags.extra) !== 0) {
 		position += 2 + ((bytes[position] ?? 0) | ((bytes[position + 1] ?? 0) << 8));
 		if (position > bytes.length) {
-			return refuse('end', bytes.length, 'it ends inside of the extra field');
+			return refuse('end', bytes.length, 'it ends inside the extra field');
 		}
 	}
 
@@ -65,12 +63,12 @@ export const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResu
 
 	if ((flag & flags.checksum) !== 0) {
 		if (position + 2 > bytes.length) {
-			return refuse('end', bytes.length, 'it ends inside of the header checksum');
+			return refuse('end', bytes.length, 'it ends inside the header checksum');
 		}
 
 		const stored = bytes[position]! | (bytes[position + 1]! << 8);
 		if (stored !== (crc32(bytes.subarray(start, position)) & 0xFF_FF)) {
-			return refuse('header', position, 'the checksum of the header is wrong');
+			return refuse('header', position, 'the header checksum does not match');
 		}
 
 		position += 2;

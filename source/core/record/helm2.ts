@@ -2,16 +2,16 @@ import {parseTillerName} from '../object/record-name.ts';
 import type {StoredObject} from '../object/stored-object.ts';
 import type {Helm2Facts} from './types.ts';
 
-/** Labels that Tiller put on each of its records, in ConfigMaps (its default) and in Secrets. */
+/** Tiller set these labels on every record, in both ConfigMaps (its default) and Secrets. */
 const tillerLabels = ['NAME', 'VERSION', 'STATUS', 'MODIFIED_AT', 'CREATED_AT'];
 
-/** Whether an object is a record of Helm 2: `OWNER=TILLER`, or, where that label was lost, the name of one with at least two of the others. */
+/** Detects a Helm 2 record by `OWNER=TILLER`, or by a Tiller-style name and at least two other Tiller labels. */
 export const isHelm2 = ({labels, name}: Pick<StoredObject, 'labels' | 'name'>): boolean => {
 	const isNamedSo = parseTillerName(name) !== null && labels['owner'] === undefined;
 	return labels['OWNER'] === 'TILLER' || (isNamedSo && tillerLabels.filter(label => labels[label] !== undefined).length >= 2);
 };
 
-/** What labels and object name of a Helm 2 record say; the labels first. Its body is a protobuf message that is not read. */
+/** Reads a Helm 2 record's labels, falling back to its object name. The protobuf body is not decoded. */
 export const helm2Facts = ({labels, name}: StoredObject): Helm2Facts => {
 	const parsed = parseTillerName(name);
 	const version = labels['VERSION'] ?? '';

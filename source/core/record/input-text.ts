@@ -1,13 +1,13 @@
 import {Buffer, isUtf8} from 'node:buffer';
 
-/** Whether a byte is a control character that no text file holds; tabs, line breaks, form feeds and escapes may be in one. */
+/** Tabs, line breaks, form feeds and ESC occur in text files; other control characters do not. */
 const isForeignControl = (byte: number): boolean => byte < 0x20 && (byte < 0x09 || byte > 0x0D) && byte !== 0x1B;
 
 const littleEndian = (bytes: Uint8Array): string => Buffer.from(bytes).toString('utf16le');
 
 const bigEndian = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2))).swap16().toString('utf16le');
 
-/** UTF-16 begins with its mark, or, as far as a dump is concerned, with two characters of ASCII. */
+/** Detects UTF-16 by its byte order mark or by two leading ASCII characters. Returns null for other encodings. */
 const utf16Of = (bytes: Uint8Array): string | null => {
 	const [first, second, third, fourth] = bytes;
 	if (first === 0xFF && second === 0xFE) {
@@ -37,10 +37,9 @@ const isBinary = (bytes: Uint8Array): boolean => {
 };
 
 /**
-The text of a file; null for a binary one.
-
-UTF-16 is what `>` writes in PowerShell on Windows. Bytes that are not UTF-8 are let through in a file that is a text otherwise.
-*/
+ * Decodes a file as text, or returns null if it is binary. UTF-16 is supported because `>` writes it in Windows
+ * PowerShell. Invalid UTF-8 bytes are tolerated in a file that is otherwise text.
+ */
 export const textOfInput = (bytes: Uint8Array): string | null => {
 	const wide = utf16Of(bytes);
 	if (wide !== null) {

@@ -1,34 +1,33 @@
 /**
-A strict JSON reader over bytes, one value at a time, as Go's `encoding/json` checks a text.
+ * A strict byte-level JSON scanner that validates like Go's `encoding/json`. `JSON.parse` does not expose error
+ * offsets, number literals or duplicate keys, which are all needed to match Helm. The scanner is iterative, so deep
+ * nesting cannot overflow the stack.
+ */
 
-The platform's parser says neither where it stopped, nor how a number was spelled, nor that a key came twice; Helm's reading depends on all three. Nothing here recurses into data: depth costs no stack.
-*/
-
-/** Where a text stops being JSON: a byte that has no place there, an early end, or nesting deeper than Go allows. */
+/** The reason is an unexpected byte, an unexpected end of input, or nesting deeper than Go allows. */
 export type JsonFault = {readonly reason: 'character' | 'end' | 'depth'; readonly offset: number};
 
 export type JsonCursor = {
 	readonly bytes: Uint8Array;
 	position: number;
-	/** How many objects and arrays are open around the position. */
+	/** The number of objects and arrays that are currently open. */
 	depth: number;
-	/** The most that `depth` has been. */
+	/** The maximum `depth` reached so far. */
 	deepest: number;
-	/** The first fault; once set, every reading function returns false. */
+	/** The first syntax error. Scanning functions return false when they set it. */
 	fault: JsonFault | null;
-	/** Offset of a number too large for a 64-bit float since it was last set to null. */
+	/** The offset of the first number that overflows a 64-bit float. Callers reset it to null. */
 	overflow: number | null;
 };
 
-/** Go's decoder refuses deeper nesting. */
+/** Go's decoder rejects deeper nesting. */
 export const deepestNesting = 10_000;
 
 export const createJsonCursor = (bytes: Uint8Array): JsonCursor => ({bytes, position: 0, depth: 0, deepest: 0, fault: null, overflow: null});
 
-/** The bytes that JSON is built of. */
 export const jsonBytes = {quote: 0x22, comma: 0x2C, minus: 0x2D, dot: 0x2E, colon: 0x3A, openArray: 0x5B, backslash: 0x5C, closeArray: 0x5D, openObject: 0x7B, closeObject: 0x7D} as const;
 
-/** Notes that the byte at the position has no place there, or that the text ends too early. */
+/** Records an unexpected byte or end of input at the current position. */
 export const refuse = (cursor: JsonCursor): false => {
 	const {bytes, position} = cursor;
 	cursor.fault ??= {reason: position >= bytes.length ? 'end' : 'character', offset: Math.min(position, bytes.length)};
@@ -44,7 +43,6 @@ const isSpace = (() => {
 	return spaces;
 })();
 
-/** Moves past blanks, tabs and line breaks. */
 export const skipSpace = (cursor: JsonCursor): void => {
 	const {bytes} = cursor;
 	let {position} = cursor;

@@ -1,7 +1,6 @@
-/** Strings, numbers and words of JSON, as strict as Go's `encoding/json`. */
 import {jsonBytes, refuse, type JsonCursor} from './json-cursor.ts';
 
-/** 1 for a byte that may stand for itself inside of a string. */
+/** Lookup table with 1 for each byte that may appear unescaped in a JSON string. */
 const plainInString = (() => {
 	const plain = new Uint8Array(256).fill(1, 0x20);
 	plain[jsonBytes.quote] = 0;
@@ -22,10 +21,10 @@ const digits = setOf('0123456789');
 const hexDigits = setOf('0123456789abcdefABCDEF');
 const shortEscapes = setOf(String.raw`"\/bfnrt`);
 
-/** Digits enough to pass the largest 64-bit float without an exponent. */
+/** A number without an exponent needs more digits than this to overflow a 64-bit float. */
 const longestFloat = 308;
 
-/** Moves past a string; the position is on its opening quote. */
+/** Expects the cursor to be on the opening quote. */
 export const skipString = (cursor: JsonCursor): boolean => {
 	const {bytes} = cursor;
 	let position = cursor.position + 1;
@@ -140,7 +139,7 @@ const skipWord = (cursor: JsonCursor, letters: readonly number[]): boolean => {
 	return true;
 };
 
-/** Moves past a string, a number or a word. */
+/** Skips a string, a number, `true`, `false` or `null`. */
 export const skipScalar = (cursor: JsonCursor): boolean => {
 	const byte = cursor.bytes[cursor.position]!;
 	if (byte === jsonBytes.quote) {

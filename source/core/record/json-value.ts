@@ -1,10 +1,9 @@
-/** Objects and arrays of JSON, without recursion: depth costs no stack. */
 import {Buffer} from 'node:buffer';
 import {deepestNesting, jsonBytes, refuse, skipSpace, type JsonCursor} from './json-cursor.ts';
 import {skipScalar, skipString} from './json-scalar.ts';
 import type {JsonValue} from './types.ts';
 
-/** Moves past the opening bracket; false when nesting is too deep. */
+/** Skips the opening bracket. Returns false if the nesting is too deep. */
 const open = (cursor: JsonCursor): boolean => {
 	if (cursor.depth >= deepestNesting) {
 		cursor.fault ??= {reason: 'depth', offset: cursor.position};
@@ -37,7 +36,7 @@ const skipColon = (cursor: JsonCursor): boolean => {
 
 const skipKey = (cursor: JsonCursor): boolean => skipKeyText(cursor) && skipColon(cursor);
 
-/** After a value, closes whatever ends here and moves to the next value. */
+/** Consumes any closing brackets after a value and moves to the next value. */
 const advance = (cursor: JsonCursor, closers: number[]): boolean => {
 	for (;;) {
 		const closer = closers.at(-1);
@@ -62,7 +61,7 @@ const advance = (cursor: JsonCursor, closers: number[]): boolean => {
 	}
 };
 
-/** Moves past one value of any kind, including leading whitespace. */
+/** Skips one value of any kind, including leading whitespace. */
 export const skipValue = (cursor: JsonCursor): boolean => {
 	const closers: number[] = [];
 	do {
@@ -94,10 +93,10 @@ export const skipValue = (cursor: JsonCursor): boolean => {
 	return true;
 };
 
-/** The text of the key or string between `start` and `end`, quotes included. */
+/** The range from `start` to `end` must include the quotes. */
 export const textOf = (bytes: Uint8Array, start: number, end: number): string => JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset + start, end - start).toString()) as string;
 
-/** After a member or element: moves to the next one (`true`), past the closing bracket (`null`), or refuses (`false`). */
+/** Returns true after a comma, null after the closing bracket, and false on a syntax error. */
 const nextOrClose = (cursor: JsonCursor, closer: number): boolean | null => {
 	skipSpace(cursor);
 	const byte = cursor.bytes[cursor.position];
@@ -115,7 +114,10 @@ const nextOrClose = (cursor: JsonCursor, closer: number): boolean | null => {
 	return null;
 };
 
-/** Visits each member of the object at the position, in the order of the text, doubles included. `visit` moves past the value and returns whether it could; `start` is where the key's quote stands. */
+/**
+ * Visits each member of the object at the cursor in source order, including duplicate keys. `visit` receives the offset
+ * of the key's opening quote, must skip the value, and returns false on error.
+ */
 export function eachMember(cursor: JsonCursor, visit: (key: string, start: number) => boolean): boolean {
 	if (!open(cursor)) {
 		return false;
@@ -145,7 +147,7 @@ export function eachMember(cursor: JsonCursor, visit: (key: string, start: numbe
 	return next === null;
 }
 
-/** Visits each element of the array at the position. `visit` moves past it and returns whether it could. */
+/** Visits each element of the array at the cursor. `visit` must skip the element, and returns false on error. */
 export function eachElement(cursor: JsonCursor, visit: (index: number) => boolean): boolean {
 	if (!open(cursor)) {
 		return false;
@@ -164,7 +166,6 @@ export function eachElement(cursor: JsonCursor, visit: (index: number) => boolea
 	return next === null;
 }
 
-/** A value's place in the text, in bytes. */
 export type Span = {readonly start: number; readonly end: number};
 
 /** Parses a span that has already been validated as JSON. */

@@ -9,10 +9,11 @@ const disagrees = ({body, label, object}: Claims): boolean => new Set([body, lab
 const numberText = (value: number | null | undefined): string | null => value === undefined || value === null ? null : String(value);
 
 /**
-Compares what body, labels and the object itself say of a record's name, namespace, status and version.
-
-Texts are compared, not numbers: Helm selects by the label's text, so a label `007` is not what it wrote for revision 7. What one of them does not say is no disagreement. Helm believes the body's version, the label's status when it looks for the deployed record, the body's elsewhere.
-*/
+ * Compares a record's name, namespace, status and version across its body, labels and object metadata. Missing values
+ * are ignored.
+ * Values are compared as strings because label selectors are: `007` does not match revision 7. Helm takes the version
+ * from the body. It uses the status label to find the deployed record, and the body's status everywhere else.
+ */
 export const findMismatches = (object: StoredObject, release: Release | null): readonly Mismatch[] => {
 	const {labels} = object;
 	const isTiller = labels['OWNER'] === 'TILLER';
@@ -20,7 +21,7 @@ export const findMismatches = (object: StoredObject, release: Release | null): r
 	const label = (key: string): string | null => labels[isTiller ? key.toUpperCase() : key] ?? null;
 	const claims: readonly Mismatch[] = [
 		{field: 'name', body: release?.name ?? null, label: label('name'), object: parsed?.release ?? null},
-		// Tiller keeps its records in its own namespace, and says that of the release in the body alone
+		// Tiller stores records in its own namespace; only the body has the release's namespace.
 		{field: 'namespace', body: release?.namespace ?? null, label: null, object: isTiller ? null : object.namespace},
 		{field: 'status', body: release?.status ?? null, label: label('status'), object: null},
 		{field: 'version', body: numberText(release?.version), label: label('version'), object: numberText(parsed?.revision)},

@@ -2,10 +2,10 @@ import {defineKey} from './define-key.ts';
 import {isList, type Mapping} from './json-kinds.ts';
 import type {JsonValue} from './types.ts';
 
-/** Levels of nesting that are kept in values. Helm reads ten thousand, but printing that many takes more stack than there is; a chart has a dozen. */
+/** Helm accepts 10,000 levels, but printing that many would overflow the stack. Real charts use about a dozen. */
 export const deepestShown = 500;
 
-/** The value with everything below `levels` levels left out (null in its place). */
+/** Replaces objects and arrays nested deeper than `levels` with null. */
 export function cutBelow(value: JsonValue, levels: number): JsonValue {
 	function cut(part: JsonValue, left: number): JsonValue {
 		if (typeof part !== 'object' || part === null) {
@@ -45,7 +45,7 @@ const isDeeper = (value: JsonValue, levels: number): boolean => {
 		return true;
 	}
 
-	// A large mapping has mostly values with nothing below them
+	// Most values in a large mapping are scalars, so avoid the recursive call for them.
 	const isInnerDeeper = (inner: JsonValue): boolean => typeof inner === 'object' && isDeeper(inner, levels - 1);
 	if (isList(value)) {
 		return value.some(item => isInnerDeeper(item));
@@ -55,5 +55,5 @@ const isDeeper = (value: JsonValue, levels: number): boolean => {
 	return Object.keys(mapping).some(key => isInnerDeeper(mapping[key]!));
 };
 
-/** The value itself where it is no deeper than what is shown; else a copy with everything below left out. An object of the API may be ten thousand levels deep. */
+/** Returns a truncated copy if the value is too deep to display. API objects can be nested 10,000 levels deep. */
 export const cutDeep = (value: JsonValue): JsonValue => isDeeper(value, deepestShown) ? cutBelow(value, deepestShown) : value;

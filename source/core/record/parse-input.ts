@@ -92,7 +92,7 @@ const parseText = (text: string, {name, limits}: Reading): ParsedInput => {
 		}
 	}
 
-	// A payload that is not gzip has no recognisable start, so it is accepted only as the whole input.
+	// A payload that is not gzip has no recognizable prefix, so it is accepted only as the whole input.
 	const whole = sections.length === 0 ? readBareRecords(text, name, limits) : [];
 	if (whole.length > 0) {
 		return {...nothing('payload'), bare: whole};

@@ -1,6 +1,6 @@
 import type {JsonValue} from './types.ts';
 
-/** The value of a JSON text; null where it is none, as in a file of ours that somebody has changed. */
+/** Returns null instead of throwing if the text is not valid JSON. */
 export const parseJson = (text: string): JsonValue => {
 	try {
 		return JSON.parse(text) as JsonValue;

@@ -1,6 +1,6 @@
 import type {ReleaseReading} from './read-release.ts';
 
-/** What a part is called, and where it stands in the record. */
+/** Pairs the display name of each part with its path in the release JSON. */
 const partSpans: ReadonlyArray<readonly [string, string]> = [
 	['manifest', 'manifest'],
 	['hooks', 'hooks'],
@@ -12,7 +12,7 @@ const partSpans: ReadonlyArray<readonly [string, string]> = [
 	['notes', 'info.notes'],
 ];
 
-/** The bytes of JSON text that each part takes; a part that is not there is left out. */
+/** Returns the JSON size in bytes of each part that is present. */
 export const partSizes = ({spans}: ReleaseReading): Readonly<Record<string, number>> => {
 	const parts: Record<string, number> = {};
 	for (const [part, path] of partSpans) {

@@ -121,7 +121,7 @@ function * readLines(input: string, stripped: Set<string>): Generator<Line> {
 		let text = input.slice(start, end);
 		start = end;
 		if (text.includes('\u{1B}')) {
-			stripped.add('terminal colours');
+			stripped.add('terminal colors');
 			text = stripVTControlCharacters(text);
 		}
 

@@ -3,21 +3,24 @@ import {createJsonCursor, jsonBytes, refuse, skipSpace, type JsonCursor, type Js
 import {eachElement, eachMember, skipValue, type Span} from './json-value.ts';
 import {foldKey, releaseShape, type Shape} from './release-shape.ts';
 
-/** A key whose value Helm's decoder refuses; `since` is 4 when Helm 3 does not know the key and reads the record. */
+/** A field that Helm cannot decode. `since` is 4 if only Helm 4 knows the field, so Helm 3 still reads the record. */
 export type FieldFault = {readonly path: string; readonly expected: string; readonly found: string; readonly offset: number; readonly since: 3 | 4};
 
-/** What the walk found. `spans` holds the members of the release, its info, its chart and the chart's metadata, under Helm's own spelling of the path: of keys that differ in case alone, or come twice, the last. */
+/**
+ * `spans` locates the fields of the release, `info`, `chart` and `chart.metadata`, keyed by Helm's spelling of the
+ * path. If a key is repeated, in any letter case, the last one wins.
+ */
 export type ReleaseReading = {
 	readonly syntax: JsonFault | null;
 	readonly field: FieldFault | null;
-	/** What the text is as a whole. */
+	/** The kind of the top-level JSON value. */
 	readonly top: JsonKind;
 	readonly spans: ReadonlyMap<string, Span>;
-	/** Free maps that came before the one in `spans` under the same key: Go reads the later on top of them. */
+	/** Earlier occurrences of a repeated map field. Go merges later occurrences into them. */
 	readonly earlier: ReadonlyMap<string, readonly Span[]>;
-	/** Levels of objects and arrays within each other. */
+	/** The maximum nesting depth. */
 	readonly depth: number;
-	/** Keys of the top level that no released Helm knows, as written. */
+	/** Top-level keys that no released Helm version defines. */
 	readonly unknownKeys: readonly string[];
 };
 
@@ -26,17 +29,17 @@ type Walk = {
 	readonly spans: Map<string, Span>;
 	readonly earlier: Map<string, readonly Span[]>;
 	readonly unknownKeys: string[];
-	/** The first fault of each kind: Helm 3 ignores those of keys that came with Helm 4. */
+	/** The first error per Helm major version. Helm 3 ignores fields that were added in Helm 4. */
 	readonly faults: {3: FieldFault | null; 4: FieldFault | null};
 };
 
-/** Where a value stands: its path for people, whether its members' places are wanted, and which major knows it. */
+/** A field's path, whether to record the spans of its members, and the first Helm major version that defines it. */
 type Place = {readonly path: string; readonly isTracked: boolean; readonly since: 3 | 4};
 
 const expectations: Readonly<Record<Shape['kind'], string>> = {
 	any: 'a number in the range of a 64-bit float',
 	string: 'a string',
-	integer: 'a whole number',
+	integer: 'an integer',
 	byte: 'a number from 0 to 255',
 	boolean: 'true or false',
 	bytes: 'standard base64',
@@ -59,10 +62,10 @@ const blame = ({faults}: Walk, {path, since}: Place, wrong: {readonly shape: Sha
 
 const joinPath = (path: string, key: string): string => path === '' ? key : `${path}.${key}`;
 
-/** The kinds that null sets back; a string, number or boolean keeps what an earlier key gave it. */
+/** A JSON null resets these Go types. A string, number or boolean keeps the value of an earlier duplicate key. */
 const clearable = new Set<Shape['kind']>(['any', 'bytes', 'list', 'map', 'struct']);
 
-/** Notes where a tracked value stands. Of several the last counts, but free maps add up. */
+/** The last duplicate key wins, except for maps, which Go merges. */
 const note = (walk: Walk, path: string, shape: Shape, span: Span): void => {
 	const isNull = walk.cursor.bytes[span.start] === 0x6E;
 	if (isNull && !clearable.has(shape.kind)) {
@@ -77,7 +80,7 @@ const note = (walk: Walk, path: string, shape: Shape, span: Span): void => {
 	walk.spans.set(path, span);
 };
 
-/** A second object for the same pointer is read on top of the first; null puts away what was read below it. */
+/** Go merges a repeated object into the same struct pointer, but a null discards the fields decoded so far. */
 const forgetBelow = (spans: Map<string, Span>, path: string): void => {
 	for (const key of spans.keys()) {
 		if (key.startsWith(`${path}.`)) {
@@ -91,7 +94,7 @@ function walkAny(walk: Walk, shape: Shape, place: Place): boolean {
 	cursor.overflow = null;
 	const isRead = skipValue(cursor);
 	if (cursor.overflow !== null) {
-		blame(walk, place, {shape, found: 'a larger one', offset: cursor.overflow});
+		blame(walk, place, {shape, found: 'a number out of range', offset: cursor.overflow});
 	}
 
 	return isRead;
@@ -109,7 +112,7 @@ function walkScalar(walk: Walk, shape: Shape, place: Place): boolean {
 	}
 
 	if (shape.kind === 'integer' || shape.kind === 'byte' ? !isNumberFor(shape, cursor, start) : !isStringFor(shape, cursor, start)) {
-		blame(walk, place, {shape, found: cursor.bytes[start] === jsonBytes.quote ? 'other text' : 'another number', offset: start});
+		blame(walk, place, {shape, found: cursor.bytes[start] === jsonBytes.quote ? 'a string in another format' : 'a number out of range or in another format', offset: start});
 	}
 
 	return true;
@@ -168,7 +171,10 @@ function walkShape(walk: Walk, shape: Shape, place: Place): boolean {
 	return shape.kind === 'struct' ? walkStruct(walk, shape, place) : walkScalar(walk, shape, place);
 }
 
-/** Reads a record's JSON as Helm 3.22.0 and 4.3.1 decode it. Where `syntax` is set, the rest tells only of what came before. */
+/**
+ * Validates release JSON as Helm 3.22.0 and 4.3.1 decode it. After a syntax error, the result covers only the input
+ * before the error.
+ */
 export function readRelease(bytes: Uint8Array): ReleaseReading {
 	const cursor = createJsonCursor(bytes);
 	const walk: Walk = {cursor, spans: new Map(), earlier: new Map(), unknownKeys: [], faults: {3: null, 4: null}};

@@ -7,18 +7,17 @@ import type {Fault} from './types.ts';
 
 const jsonDetail = (bytes: Uint8Array, {reason, offset}: JsonFault): string => {
 	if (reason === 'end') {
-		return bytes.length === 0 ? 'it is empty' : `it ends early, after ${offset} bytes`;
+		return bytes.length === 0 ? 'it is empty' : `unexpected end of input after ${offset} bytes`;
 	}
 
-	return reason === 'depth' ? `it is nested more than 10,000 levels deep at byte ${offset}` : `byte ${nameByte(bytes[offset]!)} at ${offset} has no place there`;
+	return reason === 'depth' ? `it is nested more than 10,000 levels deep at byte ${offset}` : `unexpected byte ${nameByte(bytes[offset]!)} at offset ${offset}`;
 };
 
 const fieldFault = ({path, expected, found, offset, since}: FieldFault): Fault => makeFault('bad-field', {
 	offset,
-	detail: `\`${path}\` should be ${expected} and is ${found}${since === 4 ? '. Helm 4 does not decode it; Helm 3 does not know the key and reads the record' : ''}`,
+	detail: `\`${path}\` must be ${expected} but is ${found}${since === 4 ? '. Helm 4 rejects the record; Helm 3 ignores this field and reads it' : ''}`,
 });
 
-/** The fault of a text that was read as a release; null for none. */
 export const releaseFault = (bytes: Uint8Array, reading: ReleaseReading, hasInfo: boolean): Fault | null => {
 	const {syntax, field, top, spans, depth} = reading;
 	if (syntax !== null) {
@@ -37,5 +36,5 @@ export const releaseFault = (bytes: Uint8Array, reading: ReleaseReading, hasInfo
 		return depth > deepestShown ? makeFault('too-deep', {detail: `${depth} levels, of which ${deepestShown} are shown`}) : null;
 	}
 
-	return spans.size === 0 ? makeFault('no-info', {detail: 'it has none of the keys of a release'}) : makeFault('no-info');
+	return spans.size === 0 ? makeFault('no-info', {detail: 'it has no release fields at all'}) : makeFault('no-info');
 };

@@ -1,4 +1,3 @@
-/** The typed release out of a record's JSON. */
 import {Buffer} from 'node:buffer';
 import type {Span} from './json-value.ts';
 import {cutBelow, deepestShown} from './nesting.ts';
@@ -11,7 +10,7 @@ const stringOr = <T>(value: JsonValue | undefined, otherwise: T): string | T => 
 
 const stringsOf = (value: JsonValue | undefined): readonly string[] => Array.isArray(value) ? value.filter(item => typeof item === 'string') : [];
 
-/** The value of a key; one that differs in case alone counts where the exact one is missing. */
+/** Prefers an exact match and falls back to a case-insensitive one. */
 const pick = (object: Mapping, name: string): JsonValue | undefined => {
 	if (Object.hasOwn(object, name)) {
 		return object[name];
@@ -45,7 +44,7 @@ const toHook = (value: JsonValue): Hook | null => {
 	};
 };
 
-/** The members whose value counts alone, whatever came before it under the same key. */
+/** Fields for which the last duplicate key replaces earlier ones instead of merging with them. */
 const plainPaths = [
 	'name',
 	'namespace',
@@ -68,10 +67,11 @@ const plainPaths = [
 type PlainPath = (typeof plainPaths)[number];
 
 /**
-Takes the release out of JSON that `readRelease` found well-formed; null when it is no object (for JSON's null, Go gives an empty release without an error).
-
-A key of the wrong type counts as missing: what else could be read is worth showing. Times stay the strings that the client wrote; an empty one is Go's zero time and becomes null.
-*/
+ * Builds a release from JSON scanned by `scanReleaseJson`. Returns null unless it is an object or `null`, which Go
+ * decodes as an empty release.
+ * Fields of the wrong type are treated as missing so that the rest can still be displayed. Times are kept as written;
+ * an empty time is Go's zero time and becomes null.
+ */
 export function toRelease(bytes: Uint8Array, json: string, reading: ReleaseReading): Release | null {
 	if (reading.syntax !== null || !['object', 'null'].includes(reading.top)) {
 		return null;
@@ -134,7 +134,7 @@ export function toRelease(bytes: Uint8Array, json: string, reading: ReleaseReadi
 	};
 }
 
-/** Reads a release from the JSON text of a record; null when the text is no JSON object. */
+/** Returns null if the text is not a JSON object. */
 export const releaseFromJson = (json: string): Release | null => {
 	const bytes = Buffer.from(json);
 	return toRelease(bytes, json, readRelease(bytes));

@@ -1,16 +1,20 @@
 /**
-What Helm's decoder expects where in a record: the Go structs of release and chart as data.
+ * Describes Helm's release and chart structs, from `pkg/release`, `pkg/chart` and `pkg/time` in Helm 3.22.0 and
+ * `pkg/release/v1`, `pkg/chart/v2` and `pkg/chart/common` in 4.3.1.
+ * One field of the wrong type makes Helm skip the whole record. Null is accepted everywhere, unknown keys are ignored,
+ * and keys are case-insensitive.
+ */
 
-Read in `pkg/release`, `pkg/chart` and `pkg/time` of Helm 3.22.0 and in `pkg/release/v1`, `pkg/chart/v2` and `pkg/chart/common` of 4.3.1. A key of the wrong type makes the whole record undecodable, so it is skipped; null is taken everywhere, unknown keys are ignored, and keys are matched without regard to case.
-*/
-
-/** A Go type: `bytes` is base64 text, `time` RFC 3339, `time-or-empty` also `""`, `nothing` a type that no value but null fits. Helm 4 reads a struct with `throughMap` into a free map first, where even an unknown key's number must fit a float. */
+/**
+ * `bytes` is a base64 string, `time` is RFC 3339, `time-or-empty` also accepts `""`, and `nothing` accepts only null.
+ * Helm 4 decodes a `throughMap` struct into an untyped map first, so even numbers under unknown keys must fit a float.
+ */
 export type Shape =
 	| {readonly kind: 'any' | 'string' | 'integer' | 'byte' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'}
 	| {readonly kind: 'list' | 'map'; readonly of: Shape}
 	| {readonly kind: 'struct'; readonly fields: ReadonlyMap<string, Field>; readonly throughMap: boolean};
 
-/** A key of a struct by the name that Helm writes; `since` is the first major that knows it (an older one ignores it). */
+/** `name` is the JSON key that Helm writes. `since` is the first Helm major version that defines the field. */
 export type Field = {readonly name: string; readonly shape: Shape; readonly since: 3 | 4};
 
 const scalar = (kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'): Shape => ({kind});
@@ -24,7 +28,7 @@ const timeOrEmpty = scalar('time-or-empty');
 const listOf = (of: Shape): Shape => ({kind: 'list', of});
 const mapOf = (of: Shape): Shape => ({kind: 'map', of});
 
-/** Upper and lower case are one for Go, and so are the long s and the Kelvin sign with the letters that they fold to. */
+/** Go matches keys with Unicode case folding, which also maps the long s to `s` and the Kelvin sign to `k`. */
 export const foldKey = (key: string): string => key.replaceAll('\u{17F}', 's').replaceAll('\u{212A}', 'k').replaceAll(/[A-Z]+/gv, letters => letters.toLowerCase());
 
 const struct = (shared: Readonly<Record<string, Shape>>, onlyHelm4: Readonly<Record<string, Shape>> = {}, throughMap = false): Shape => {
@@ -73,7 +77,7 @@ const chart = struct({
 	files: listOf(file),
 }, {schemamodtime: time, modtime: time});
 
-/** Its elements are of a Go interface that no JSON but null decodes into. */
+/** The elements are a Go interface type, which only null can be decoded into. */
 const listOfNothing = listOf(scalar('nothing'));
 
 const info = struct({
@@ -100,7 +104,6 @@ const hook = struct({
 	output_log_policies: listOf(string),
 });
 
-/** The body of a record. */
 export const releaseShape = struct({
 	name: string, info, chart, config: mapOf(any), manifest: string, hooks: listOf(hook), version: integer, namespace: string,
 }, {apply_method: string});

@@ -1,4 +1,3 @@
-/** Changes single values in the text of a JSON document and leaves every other byte alone: number lexemes, unknown keys, their order, blanks, time strings. */
 import {Buffer} from 'node:buffer';
 import {toGoJson} from './go-json.ts';
 import {createJsonCursor, jsonBytes, skipSpace} from './json-cursor.ts';
@@ -6,15 +5,15 @@ import {eachElement, eachMember, skipValue, type Span} from './json-value.ts';
 import {foldKey, releaseShape, type Shape} from './release-shape.ts';
 import type {JsonValue} from './types.ts';
 
-/** The value to write at a path from the top of the document: keys of objects, and the indices of elements that are there. */
+/** `path` consists of object keys and indexes of existing array elements. */
 export type JsonChange = {readonly path: readonly string[]; readonly value: JsonValue};
 
-/** Text to put in place of a span; an empty span is an insertion. */
+/** Replacement text for a span. An empty span is an insertion. */
 type Edit = Span & {readonly text: string};
 
 type Member = Span & {readonly key: string};
 
-/** The members of the object that begins at `start`; null when no object begins there. */
+/** Returns null if no object begins at `start`. */
 const membersAt = (bytes: Uint8Array, start: number): readonly Member[] | null => {
 	const cursor = createJsonCursor(bytes);
 	cursor.position = start;
@@ -31,7 +30,7 @@ const membersAt = (bytes: Uint8Array, start: number): readonly Member[] | null =
 		return isValue;
 	});
 	if (!isRead) {
-		throw new TypeError(`No JSON: byte ${cursor.fault?.offset ?? 0}`);
+		throw new TypeError(`Invalid JSON at byte ${cursor.fault?.offset ?? 0}`);
 	}
 
 	return members;
@@ -40,10 +39,11 @@ const membersAt = (bytes: Uint8Array, start: number): readonly Member[] | null =
 const fieldsOf = (shape: Shape | null): Extract<Shape, {kind: 'struct'}>['fields'] | null => shape?.kind === 'struct' ? shape.fields : null;
 
 /**
-The members that Helm reads for a key.
-
-Keys of Helm's own structs match without regard to case, and the last one counts; below `config` and the other free maps case matters. Helm 4 reads `info` through a sorted map first: of several spellings it takes the last in byte order, Helm 3 the last in the text, so both are changed where they differ.
-*/
+ * Finds the members that Helm would read for a key.
+ * Struct keys are case-insensitive and the last one wins; keys in maps such as `config` are case-sensitive. Helm 4
+ * decodes `info` through a sorted map, so it takes the last spelling in byte order while Helm 3 takes the last in the
+ * text. Both are returned if they differ.
+ */
 const readBy = (members: readonly Member[], key: string, isStruct: boolean): readonly Member[] => {
 	const matching = members.filter(member => isStruct ? foldKey(member.key) === foldKey(key) : member.key === key);
 	const last = matching.at(-1);
@@ -64,10 +64,10 @@ const nested = (path: readonly string[], value: JsonValue): JsonValue => {
 	return inner;
 };
 
-/** An object in the text, and what Helm's structs say of it: null below free maps and for what Helm does not know. */
+/** The position of a JSON object and its Go type, which is null inside untyped maps and unknown fields. */
 type Place = {readonly bytes: Uint8Array; readonly start: number; readonly shape: Shape | null};
 
-/** Puts a member behind the last one, as Go's compact output would have it. */
+/** Appends a member to an object, formatted like Go's compact output. */
 const insertion = (members: readonly Member[], {bytes, start}: Place, key: string, value: JsonValue): Edit => {
 	const last = members.at(-1);
 	const text = `${toGoJson(key)}:${toGoJson(value)}`;
@@ -75,7 +75,7 @@ const insertion = (members: readonly Member[], {bytes, start}: Place, key: strin
 	return {start: position, end: position, text: last === undefined ? text : `,${text}`};
 };
 
-/** The element of this index in the array that begins at `start`; null where none begins there, or it has no such element. */
+/** Returns null if no array begins at `start` or the index is out of range. */
 const elementAt = (bytes: Uint8Array, start: number, index: string): Span | null => {
 	if (bytes[start] !== jsonBytes.openArray) {
 		return null;
@@ -93,7 +93,7 @@ const elementAt = (bytes: Uint8Array, start: number, index: string): Span | null
 	return found;
 };
 
-/** The edits inside of a value, or the whole of it written anew. */
+/** Descends into the value where the path allows it, and otherwise replaces the whole value. */
 const editsAt = ({bytes, start, end, shape}: Place & Span, {path, value}: JsonChange): readonly Edit[] => {
 	const [index, ...rest] = path;
 	const element = index === undefined ? null : elementAt(bytes, start, index);
@@ -111,7 +111,7 @@ const editsFor = (place: Place, {path, value}: JsonChange): readonly Edit[] => {
 	const members = membersAt(bytes, start);
 	const [key, ...rest] = path;
 	if (key === undefined || members === null) {
-		throw new TypeError('A change needs a key and an object to hold it.');
+		throw new TypeError('A JSON change requires a key and a parent object.');
 	}
 
 	const fields = fieldsOf(shape);
@@ -137,10 +137,11 @@ const apply = (bytes: Buffer, edits: readonly Edit[]): string => {
 };
 
 /**
-Rewrites the JSON text of a record: each change replaces one value, or adds the key to its object when it is missing (and the objects on the way to it).
-
-Written values look as Go would print them. Changes are applied one after the other, so a later one sees an earlier one. Throws for a text that is no JSON object: decode it first.
-*/
+ * Sets values in release JSON, creating missing keys and parent objects. All other bytes are preserved, including
+ * number literals, unknown keys, key order, whitespace and time strings.
+ * New values are formatted as Go would. Changes are applied in order. Throws if the text is not a JSON object, so
+ * decode it first.
+ */
 export const rewriteJson = (json: string, changes: readonly JsonChange[]): string => {
 	let text = json;
 	for (const change of changes) {

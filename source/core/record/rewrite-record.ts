@@ -1,23 +1,21 @@
-/** Gives a record another status, in its body and in its label, and leaves everything else in both as it is. */
 import {Buffer} from 'node:buffer';
 import type {StoredRecord} from '../object/stored-object.ts';
 import {encodeRelease} from './encode.ts';
 import {rewriteJson, type JsonChange} from './rewrite-json.ts';
 
-/** What is changed in a record: values in its body, and labels. */
 export type RecordChanges = {readonly body: readonly JsonChange[]; readonly labels: Readonly<Record<string, string>>};
 
 export type RewrittenRecord =
-	/** The payload as the API shows it, and all labels. */
+	/** The payload as the API returns it, and the complete set of labels. */
 	| {readonly ok: true; readonly payload: string; readonly labels: Readonly<Record<string, string>>}
-	/** What the payload would come to, more than an API server stores. */
+	/** The size of a payload that exceeds the API server's limit. */
 	| {readonly ok: false; readonly bytes: number};
 
 /**
-The content of a record after these changes. `json` is the exact text of its body, as it was decoded.
-
-Number lexemes, unknown keys, their order and time strings of the body stay (`rewriteJson`). Helm reads a lock from the body and its base from the label, so both must change together (seen on 3.22.0 and 4.3.1).
-*/
+ * Applies changes to a record's body and labels and preserves everything else. `json` is the exact decoded body.
+ * Helm reads a pending status from the body but finds the deployed revision by label, so both must change together
+ * (verified on 3.22.0 and 4.3.1).
+ */
 export const rewriteRecord = ({object, json}: Pick<StoredRecord, 'object'> & {readonly json: string}, {body, labels}: RecordChanges): RewrittenRecord => {
 	const encoded = encodeRelease(rewriteJson(json, body));
 	return encoded.ok
