@@ -1,5 +1,5 @@
-/** The first of several comparisons that decides; zero when none does. For sorting by several keys. */
+/** Returns the first non-zero comparison result, for sorting by several keys. */
 export const firstDifference = (...differences: readonly number[]): number => differences.find(difference => difference !== 0) ?? 0;
 
-/** Compares texts by their code units, the same in every locale. */
+/** Compares by UTF-16 code units, so the order does not depend on the locale. */
 export const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);

@@ -1,27 +1,28 @@
 import {describeText, unfinished, type DescriptionKind} from './description.ts';
 
-/** What decides whether a revision completed. */
 export type CompletionFacts = {
 	readonly status: string | null;
 	readonly description: string | null;
-	/** Target of a rollback as Helm 4.3 stores it. */
+	/** The rollback target, stored since Helm 4.3. */
 	readonly rollbackRevision: number | null;
-	/** False while only labels are known: they hold no description. */
+	/** False if only the labels are loaded, in which case the description is unknown. */
 	readonly bodyRead: boolean;
 };
 
-/** What is written over whatever the record said before, so that its end cannot be told any more. */
+/** These descriptions replace the original one, so the revision's outcome can no longer be determined. */
 const overwritten: ReadonlySet<DescriptionKind> = new Set(['superseded-by-new', 'uninstall-complete']);
 
 const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean => rollbackRevision !== null || describeText(description).kind === 'rollback-to';
 
 /**
-Whether a revision got to its end: all applied, all waits and hooks passed.
-
-Status says less than it seems: a rollback whose apply fails makes the newest record `superseded` whatever it was, a failed or pending one too, and only the description keeps the truth (seen on 3.22.0 and 4.3.1). So a revision completed if its status is deployed or superseded and its description is none of those that Helm, Flux or we write over unfinished work.
-
-Null is unknown: the body was not read; a new release took the name over, or an uninstall, and wrote their own text; or it is a superseded rollback directly below a failed one. Such a rollback keeps `Rollback to N` from its first write on, and may have been pending when the failed rollback superseded it. `newer` is the next newer record.
-*/
+ * Determines whether a revision was fully applied and passed all waits and hooks. `newer` is the next record.
+ * The status is not enough: a rollback that fails to apply marks the latest record `superseded` even if it was failed
+ * or pending (verified on Helm 3.22.0 and 4.3.1). The description must therefore not indicate an unfinished operation
+ * either.
+ * Returns null if the body is not loaded, if a reinstall or uninstall overwrote the description, or for a superseded
+ * rollback directly followed by a failed one. A rollback is described as `Rollback to N` from the start, so it may
+ * still have been pending.
+ */
 export const completedOf = (facts: CompletionFacts, newer: CompletionFacts | null): boolean | null => {
 	if (!facts.bodyRead) {
 		return null;

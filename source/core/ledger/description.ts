@@ -1,8 +1,7 @@
 /**
-What a record's description says about how its revision came about.
-
-The texts are Helm's own (`pkg/action` of both majors), Flux's unlock, helm-mapkubeapis' and ours. A success can carry any other text by `--description`, a failure never: Helm replaces the text then.
-*/
+ * Classifies the descriptions written by Helm (`pkg/action`), Flux, helm-mapkubeapis and this tool. A successful
+ * revision can have any text through `--description`, but Helm always replaces it on failure.
+ */
 export type DescriptionKind =
 	| 'none'
 	| 'install-underway'
@@ -12,7 +11,7 @@ export type DescriptionKind =
 	| 'rollback-to'
 	| 'upgrade-failed'
 	| 'rollback-failed'
-	| 'release-failed' // An install, or the wait of a rollback
+	| 'release-failed' // A failed install, or a rollback that failed while waiting
 	| 'deleting'
 	| 'uninstall-complete'
 	| 'superseded-by-new'
@@ -46,7 +45,6 @@ const beginnings: ReadonlyArray<readonly [RegExp, DescriptionKind]> = [
 	[/^Kubernetes deprecated API upgrade/v, 'apis-mapped'],
 ];
 
-/** Reads a description; null and empty are `none`. */
 export const describeText = (description: string | null): DescriptionFacts => {
 	if (description === null || description.trim() === '') {
 		return {kind: 'none', rollbackTo: null};
@@ -61,5 +59,5 @@ export const describeText = (description: string | null): DescriptionFacts => {
 	return {kind: known ?? 'other', rollbackTo: null};
 };
 
-/** Texts that Helm, Flux or we write over a revision that did not get to its end. */
+/** Descriptions that Helm, Flux or this tool leave on a revision that did not complete. */
 export const unfinished: readonly DescriptionKind[] = ['install-underway', 'upgrade-preparing', 'upgrade-failed', 'rollback-failed', 'release-failed', 'deleting', 'unlocked-by-flux', 'marked-failed'];

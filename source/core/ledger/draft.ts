@@ -7,23 +7,21 @@ import {millisecondsOf} from './times.ts';
 import type {LedgerRecord} from './types.ts';
 import {lastWriter} from './writers.ts';
 
-/** A record with what its labels and body say laid side by side: what every judgement about a history starts from. */
+/** The label and body fields of one release record that history analysis needs. */
 export type Draft = CompletionFacts & {
 	readonly record: LedgerRecord;
 	readonly revision: number | null;
 	readonly statusSource: 'body' | 'label';
 	readonly labelStatus: string | null;
 	readonly said: DescriptionFacts;
-	/** The revision that a rollback went to. */
 	readonly rollbackTo: number | null;
-	/** Whether Helm reads it as a record of this release. */
+	/** Whether Helm can find and decode the record as part of this release. */
 	readonly read: boolean;
-	/** Milliseconds, by the server's clock; null in a dump without server metadata. */
+	/** Server-side creation time in epoch milliseconds. Null in files without server metadata. */
 	readonly created: number | null;
 	readonly writer: string | null;
 };
 
-/** Lays out one record of the release with this name. */
 export const draftOf = (record: LedgerRecord, name: string): Draft => {
 	const {object, decoded} = record;
 	const release = decoded?.release ?? null;
@@ -53,8 +51,8 @@ const byAge = (a: Draft, b: Draft): number => firstDifference(
 	compareText(stateKey(a.record.object), stateKey(b.record.object)),
 );
 
-/** Newest first by revision, records that say none last; of one revision the one that Helm reads first. */
+/** Records without a revision come last. Among duplicates, the record that Helm can read comes first. */
 export const newestFirst = (drafts: readonly Draft[]): readonly Draft[] => [...drafts].toSorted(byAge);
 
-/** Whether each revision completed, for drafts that stand newest first. */
+/** Returns whether each revision completed. `summaries` must be sorted newest first. */
 export const completions = (drafts: readonly Draft[]): ReadonlyArray<boolean | null> => drafts.map((draft, index) => completedOf(draft, drafts[index - 1] ?? null));

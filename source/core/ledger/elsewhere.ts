@@ -1,8 +1,8 @@
 import type {Mismatch} from '../record/types.ts';
 import type {Revision} from './types.ts';
 
-/** What of a record says that its object is elsewhere than its body: another namespace, or the name of another release or revision. A status that differs says no such thing. */
+/** Returns the mismatches in namespace, release name or revision between a record's object metadata and its body. */
 export const placesApart = (mismatches: readonly Mismatch[]): readonly Mismatch[] => mismatches.filter(({field, body, object}) => field !== 'status' && body !== null && object !== null && body !== object);
 
-/** Whether a record's object is elsewhere than its body says: moved, copied or restored from there. */
+/** Checks whether a record was moved, copied or restored to a namespace or name that does not match its body. */
 export const isElsewhere = ({mismatches}: Pick<Revision, 'mismatches'>): boolean => placesApart(mismatches).length > 0;

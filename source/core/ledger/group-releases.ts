@@ -9,7 +9,6 @@ import {lastChange, lastWriter} from './writers.ts';
 
 type Open = Group & {readonly records: LedgerRecord[]};
 
-/** The map under a key of a map; made where there is none yet. */
 const branch = <Key, Inner, Value>(tree: Map<Key, Map<Inner, Value>>, key: Key): Map<Inner, Value> => {
 	const inner = tree.get(key) ?? new Map<Inner, Value>();
 	tree.set(key, inner);
@@ -17,10 +16,9 @@ const branch = <Key, Inner, Value>(tree: Map<Key, Map<Inner, Value>>, key: Key):
 };
 
 /**
-Puts records together by the object's namespace, the release's name in label or object name, and the driver: one pass.
-
-Maps in maps, since one key made of three texts would be built and hashed anew for each record of a fleet.
-*/
+ * Groups records by driver, namespace and release name in one pass. Nested maps avoid building and hashing a composite
+ * key for every record in a large cluster.
+ */
 export const groupRecords = (records: readonly LedgerRecord[]): readonly Group[] => {
 	const tree = new Map<Group['driver'], Map<string | null, Map<string, Open>>>();
 	const groups: Group[] = [];
@@ -41,7 +39,7 @@ export const groupRecords = (records: readonly LedgerRecord[]): readonly Group[]
 	return groups;
 };
 
-/** The record with the highest revision; of equal ones the one created last. */
+/** Returns the record with the highest revision, breaking ties by creation time. */
 const newestOf = (records: readonly LedgerRecord[]): LedgerRecord => {
 	let newest = records[0]!;
 	let highest = revisionOfRecord(newest) ?? -1;
@@ -58,7 +56,7 @@ const newestOf = (records: readonly LedgerRecord[]): LedgerRecord => {
 	return newest;
 };
 
-/** Newest record below the newest one that is labelled deployed or superseded: the best guess without bodies. */
+/** Returns the newest earlier revision labeled deployed or superseded, the best estimate without decoding records. */
 const lastGoodOf = ({records, name}: Group, revision: number | null): number | null => {
 	let best: number | null = null;
 	for (const {object} of records) {
@@ -72,7 +70,7 @@ const lastGoodOf = ({records, name}: Group, revision: number | null): number | n
 	return best;
 };
 
-/** One release as a row of the list; its newest record speaks, with its body where that was read. */
+/** Builds a release list row from the latest record, using its body if loaded and its labels otherwise. */
 export const rowOf = (group: Group): ReleaseRow => {
 	const newest = newestOf(group.records);
 	const {object, decoded} = newest;
@@ -99,23 +97,20 @@ export const rowOf = (group: Group): ReleaseRow => {
 	};
 };
 
-/** No clock: every pending record counts as one that somebody has to look at. */
+/** Without the current time, every pending release is treated as needing attention. */
 const noClock: LockClock = {now: null, nowIsFloor: true, staleAfter: 0};
 
 /**
-Records as rows of the list of releases, worst first.
-
-Nothing is hidden: an object with odd labels, a record of Helm 2 and one that cannot be decoded are rows with their fault. With a clock, pending records that may still be worked on stand below the broken ones.
-*/
+ * Builds the release list, most urgent first. Mislabeled, undecodable and Helm 2 records are listed with their errors.
+ * Given a clock, operations that may still be running sort after broken releases.
+ */
 export const groupReleases = (records: readonly LedgerRecord[], clock: LockClock = noClock): readonly ReleaseRow[] => worstFirst(groupRecords(records).map(group => rowOf(group)), clock);
 
-/** What a filter looks through, in small letters: namespace, name, status, chart, description and faults of a row. */
 export const filterText = (row: ReleaseRow): string => [`${row.namespace ?? ''}/${row.name}`, row.status, row.chart, row.chartVersion, row.description, ...row.faults.map(({message}) => message)].join('\n').toLowerCase();
 
-/** The words of a filter, in small letters. */
 export const filterWords = (filter: string): readonly string[] => filter.toLowerCase().split(/\s+/v);
 
-/** Whether a row fits a filter: each word of it stands in the row's text, in any case of letters. */
+/** Checks that every search term occurs in the row, ignoring case. */
 export const matches = (row: ReleaseRow, filter: string): boolean => {
 	const text = filterText(row);
 	return filterWords(filter).every(word => text.includes(word));

@@ -5,31 +5,30 @@ import type {LedgerRecord} from './types.ts';
 
 const number = (text: string | undefined): number | null => text !== undefined && /^\d{1,9}$/v.test(text) ? Number(text) : null;
 
-/** Whether an object is a record of Helm 2. Asked of every object of a fleet, so the common answer comes first. */
+/** Runs for every record in the cluster, so the cheap `owner=helm` check comes first. */
 const isOld = (object: StoredObject): boolean => object.labels['owner'] !== 'helm' && isHelm2(object);
 
-/** The revision that labels or, without one, the object's name say; null when neither does. Never proof of what the body holds. */
+/** Reads the revision from the labels, falling back to the object name. The body may disagree. */
 export const storedRevision = (object: StoredObject): number | null => isOld(object)
 	? helm2Facts(object).version
 	: number(object.labels['version']) ?? parseRecordName(object.name)?.revision ?? null;
 
-/** The revision of a record: of its body where that could be read, else as labels or name say. */
+/** Reads the revision from the decoded body, falling back to the labels and object name. */
 export const revisionOfRecord = ({object, decoded}: LedgerRecord): number | null => decoded?.release?.version ?? decoded?.helm2?.version ?? storedRevision(object);
 
 /**
-The release that a record is listed under: its name label, as Helm asks for it, else the release in the object's name.
-
-An object that is no record by name or label is listed under its own name, so that nothing is hidden.
-*/
+ * Uses the name label, as Helm does, and then the release in the object name. Falls back to the whole object name so
+ * that no record is hidden.
+ */
 export const releaseNameOf = (object: StoredObject): string => (isOld(object) ? helm2Facts(object).name : object.labels['name'] ?? parseRecordName(object.name)?.release) ?? object.name;
 
-/** The status that the labels say, of Helm 2 in Helm 3's spelling; null when they say none. */
+/** Returns the status label, converting Helm 2 statuses to Helm 3 spelling. */
 export const labelStatus = (object: StoredObject): string | null => isOld(object)
 	? helm2Facts(object).status?.toLowerCase().replaceAll('_', '-') ?? null
 	: object.labels['status'] ?? null;
 
-/** Whether Helm's query for this release (`name=X,owner=helm`) returns the object. Type and object name are not looked at. */
+/** Checks whether Helm's label selector (`name=X,owner=helm`) matches. Helm ignores the type and object name. */
 export const isAskedFor = (object: StoredObject, name: string): boolean => object.labels['owner'] === 'helm' && object.labels['name'] === name;
 
-/** Whether Helm reads the record as one of this release: it asks for it, and can decode it. A body that was not read counts as readable. */
+/** Checks whether Helm can find and decode the record. A body that is not loaded yet is assumed to be decodable. */
 export const helmReads = ({object, decoded}: LedgerRecord, name: string): boolean => isAskedFor(object, name) && decoded?.ok !== false;

@@ -5,7 +5,7 @@ type End = {readonly status: string; readonly said: DescriptionKind};
 
 const key = ({status, said}: End): string => `${status} ${said}`;
 
-/** A success takes any text by `--description`, and so does a rollback from its first write on (4.3). */
+/** `--description` can set any text on a successful operation, and on a pending rollback since Helm 4.3. */
 const free = new Set(['deployed', 'pending-rollback', 'uninstalled']);
 
 const walk = (): ReadonlyMap<string, End> => {
@@ -23,7 +23,7 @@ const walk = (): ReadonlyMap<string, End> => {
 		}
 	}
 
-	// A map grows while it is walked, and what was added is walked too.
+	// Map iteration also visits entries added during the loop, so this finds every reachable state.
 	for (const end of ends.values()) {
 		for (const {from, to, description} of transitions) {
 			if (from === end.status && to !== null) {
@@ -38,8 +38,7 @@ const walk = (): ReadonlyMap<string, End> => {
 const ends = walk();
 
 /**
-Whether Helm's writes can leave a record with this status and this kind of text.
-
-A free text proves nothing, whatever the status: tools that unlock releases write their own.
-*/
+ * Checks whether Helm can produce this combination of status and description. Custom descriptions are always accepted,
+ * because tools that unlock releases write their own.
+ */
 export const isLegalEnd = (status: string, said: DescriptionKind): boolean => said === 'other' || said === 'none' || said === 'marked-failed' || said === 'apis-mapped' || ends.has(key({status, said}));

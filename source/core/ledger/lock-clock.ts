@@ -1,23 +1,23 @@
-/** What time it is for judging a lock. */
+/** The time inputs for deciding whether a lock is stale. */
 export type LockClock = {
-	/** Server time in milliseconds since the epoch; null where no time is known. */
+	/** Server time in epoch milliseconds, or null if unknown. */
 	readonly now: number | null;
-	/** True where `now` is only a lower bound, as in a dump. */
+	/** True if `now` is only a lower bound, as when reading from files. */
 	readonly nowIsFloor: boolean;
-	/** Seconds, as `--stale-after` gives them. */
+	/** The value of `--stale-after`, in seconds. */
 	readonly staleAfter: number;
 };
 
-/** Helm's default for `--timeout`, in seconds, on every command of both majors. It holds for each wait and each hook, not for the whole. */
+/** Helm's default `--timeout`. It applies to each wait and each hook, not to the whole operation. */
 export const defaultTimeout = 300;
 
-/** Seconds below which a lock is not called stale: the larger of `--stale-after` and three times the effective timeout. */
+/** Returns the minimum age of a stale lock: `--stale-after` or three times the timeout, whichever is longer. */
 export const staleThreshold = (staleAfter: number, timeout: number = defaultTimeout): number => Math.max(staleAfter, 3 * timeout);
 
-/** How old something is: seconds, never below zero; null where either time is unknown. */
+/** Takes epoch milliseconds. Returns null if either time is unknown, and never a negative age. */
 export const ageOf = (since: number | null, now: number | null): number | null => since === null || now === null ? null : Math.max(0, Math.floor((now - since) / 1000));
 
-/** Whether a record has been as it is for longer than the threshold; null when that cannot be told. */
+/** Returns null if the age is unknown, or is only a lower bound that is below the threshold. */
 export const isOverdue = (since: number | null, {now, nowIsFloor, staleAfter}: LockClock, timeout: number = defaultTimeout): boolean | null => {
 	const age = ageOf(since, now);
 	if (age === null) {

@@ -2,19 +2,22 @@ import type {PolicyTimeout} from './effective-timeout.ts';
 import type {LockClock} from './lock-clock.ts';
 import type {LockSigns} from './lock-signs.ts';
 
-/** What a lock is judged by, beyond the history. */
+/** The inputs for evaluating a lock, in addition to the release history. */
 export type LockInput = LockClock & {
-	/** The person's word that the client is dead, with its reason; lifts the threshold. */
+	/** The user's reason for declaring the Helm client dead. Overrides the stale threshold. */
 	readonly clientDead: string | null;
-	/** Seconds of the operation's own `--timeout`, where it is known; left out, what the history tells of it. */
+	/** The operation's `--timeout` in seconds. Estimated from the history if omitted. */
 	readonly timeout?: number;
-	/** What the team's policy says of its timeout; null or left out where it says nothing. */
+	/** The timeout set in the config file, if any. */
 	readonly policyTimeout?: PolicyTimeout | null;
-	/** Whether all that the pending revision holds is live and done; null or left out where nobody looked. */
+	/** Whether the pending revision is fully rolled out. Null or omitted if not checked. */
 	readonly live?: LiveWhole | null;
-	/** What was seen of the client itself; left out where nobody looked. */
+	/** Evidence about the Helm client's activity. Omitted if not checked. */
 	readonly signs?: LockSigns;
 };
 
-/** Whether every object of a revision is live as stored and ready, and its post hooks are done; with the reason in one sentence where that is not known. */
+/**
+ * `whole` is `yes` if all resources match the revision and are ready, and its post hooks have finished. `why` explains
+ * an unknown result.
+ */
 export type LiveWhole = {readonly whole: 'yes' | 'no' | 'unknown'; readonly why: string | null};

@@ -5,7 +5,7 @@ import {latest, millisecondsOf, utcOf} from './times.ts';
 import {tookOf} from './took.ts';
 import type {History, LedgerRecord, ReleaseReference, Revision} from './types.ts';
 
-/** The server's creation time; only where a dump lost it the client's `last_deployed`, whose clock nobody knows. */
+/** Prefers the server's creation time. `last_deployed` comes from the client's clock and is only a fallback. */
 const createdOf = ({created, record}: Draft): string | null => utcOf(created ?? millisecondsOf(record.decoded?.release?.lastDeployed ?? null));
 
 const revisionOf = (drafts: readonly Draft[], index: number, completed: boolean | null): Revision => {
@@ -34,10 +34,11 @@ const revisionOf = (drafts: readonly Draft[], index: number, completed: boolean 
 };
 
 /**
-A release's records as a history: newest first, each as it is, and beside them what Helm believes.
-
-Helm takes as *last* the highest body version among the records that it can decode and that carry its labels, and as *deployed* the highest one of those labelled deployed (`pkg/storage/storage.go` of both majors). Records that it skips stay visible, with their fault. Works on labels alone where bodies were not read (`complete` is false then), and never throws, whatever the records hold.
-*/
+ * Builds a release history, newest first, together with Helm's view of it.
+ * For Helm, the last revision is the highest body version among correctly labeled, decodable records, and the deployed
+ * revision is the highest of those labeled deployed (`pkg/storage/storage.go`). Records that Helm skips are included
+ * with their errors. If bodies are not loaded, labels are used and `complete` is false. Never throws.
+ */
 export const readHistory = (reference: ReleaseReference, records: readonly LedgerRecord[]): History => {
 	const drafts = newestFirst(records.map(record => draftOf(record, reference.name)));
 	const completed = completions(drafts);

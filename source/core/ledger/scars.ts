@@ -2,10 +2,11 @@ import type {Draft} from './draft.ts';
 import {isPending} from './status.ts';
 
 /**
-The revision that released an old lock: the next newer record that Helm reads and that is not pending itself; null for anything that is no scar.
-
-A rollback over a `pending-*` record leaves that record as it is for good (seen on 3.22.0 and 4.3.1). It locks nothing, since Helm looks at the last record alone, and is told as what it is: cut off, released by that revision. `drafts` stand newest first.
-*/
+ * For an abandoned pending revision, returns the next non-pending revision that Helm can read; otherwise null.
+ * `summaries` must be sorted newest first.
+ * A rollback leaves an earlier `pending-*` record unchanged (verified on Helm 3.22.0 and 4.3.1). That record no longer
+ * locks the release, because Helm only checks the latest one.
+ */
 export const releasedBy = (drafts: readonly Draft[], index: number): number | null => {
 	const draft = drafts[index];
 	return draft === undefined || !isPending(draft.status)

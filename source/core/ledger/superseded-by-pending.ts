@@ -5,12 +5,12 @@ import type {History, Revision} from './types.ts';
 import {lastHelmWrite} from './writers.ts';
 
 /**
-The record that a pending upgrade superseded, if it came that far.
-
-An upgrade makes its base `superseded` only after everything was applied and all waits and hooks have passed, right before it makes itself `deployed` (both majors; seen with the second write refused). A pending upgrade whose base says superseded since then has lost nothing but its last write.
-
-Times have whole seconds. A supersession in the very second of the creation counts for the newest completed revision alone, and only where no failed rollback can have superseded it.
-*/
+ * Returns the revision that a pending upgrade has already superseded, if any.
+ * An upgrade supersedes its base only after all resources, waits and hooks succeeded, just before it marks itself
+ * `deployed` (verified on Helm 3 and 4). Such an upgrade is missing only its final write.
+ * Timestamps have one-second resolution. A write in the same second as the upgrade's creation counts only for the
+ * latest completed revision, and only if no failed rollback could have caused it.
+ */
 export const supersededByPending = (history: History, pending: Revision): Revision | null => {
 	const created = millisecondsOf(pending.record.object.createdAt);
 	if (created === null || pending.status !== 'pending-upgrade') {

@@ -1,8 +1,7 @@
 /**
-Milliseconds since the epoch of an RFC 3339 time with any zone and fraction; null for no time, an unreadable one, and Go's zero time.
-
-Helm 4 writes `0001-01-01T00:00:00Z` and Helm 3 an empty string where there is no time.
-*/
+ * Parses RFC 3339 to epoch milliseconds. Returns null for a missing or invalid time, and for Go's zero time, which Helm
+ * 4 writes as `0001-01-01T00:00:00Z` and Helm 3 as an empty string.
+ */
 export const millisecondsOf = (time: string | null): number | null => {
 	if (time === null || time.startsWith('0001-')) {
 		return null;
@@ -12,10 +11,10 @@ export const millisecondsOf = (time: string | null): number | null => {
 	return Number.isNaN(milliseconds) ? null : milliseconds;
 };
 
-/** RFC 3339 in UTC without a fraction, as the API server writes times; null for null. */
+/** Formats a time as the API server does: RFC 3339 in UTC, without fractional seconds. */
 export const utcOf = (milliseconds: number | null): string | null => milliseconds === null ? null : new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
-/** The latest of several times, where null is no time; null when there is none. */
+/** Returns the largest non-null value, or null if there is none. */
 export const latest = (times: ReadonlyArray<number | null>): number | null => {
 	let late: number | null = null;
 	for (const time of times) {

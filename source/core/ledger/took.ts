@@ -2,7 +2,10 @@ import type {Draft} from './draft.ts';
 import {millisecondsOf} from './times.ts';
 import {lastHelmWrite} from './writers.ts';
 
-/** `helm test` writes the record again after its revision was finished; the hooks that it ran say so. Hooks of a rollback come with the times of its target. */
+/**
+ * `helm test` updates the record after the revision has finished. Hook runs that predate the record are ignored,
+ * because a rollback copies them from its target.
+ */
 const wasTested = ({record, created}: Draft): boolean => (record.decoded?.release?.hooks ?? []).some(({events, lastRun}) => {
 	const started = millisecondsOf(lastRun.startedAt);
 	return events.some(event => event === 'test' || event === 'test-success') && started !== null && (created === null || started >= created);
@@ -10,17 +13,16 @@ const wasTested = ({record, created}: Draft): boolean => (record.decoded?.releas
 
 const whole = (milliseconds: number): number => Math.round(milliseconds / 1000);
 
-/** The last write of the record itself, as long as it belongs to its own operation: not a test, not an unlock, and not a later operation that wrote the record again. */
+/** Returns the time of the record's last write, unless a test, an unlock or a later operation made that write. */
 const ownEnd = (draft: Draft, next: number | null): number | null => {
 	const end = lastHelmWrite(draft.record.object);
 	return end === null || draft.said.kind === 'unlocked-by-flux' || wasTested(draft) || (next !== null && end > next) ? null : end;
 };
 
 /**
-When a superseded revision finished.
-
-Its own last write is its supersession, which says nothing of its work. But a success writes the record that it supersedes first and its own right after (both majors), so the end is seen in an older record: superseded while this revision was the newest.
-*/
+ * A superseded record's last write was made by its successor. However, a successful operation supersedes the previous
+ * record just before it finishes, so the end time can be read from that older record.
+ */
 const endSeenBelow = (drafts: readonly Draft[], index: number, created: number, next: number | null): number | null => {
 	for (const older of drafts.slice(index + 1)) {
 		const written = older.status === 'superseded' ? lastHelmWrite(older.record.object) : null;
@@ -33,10 +35,11 @@ const endSeenBelow = (drafts: readonly Draft[], index: number, created: number, 
 };
 
 /**
-Seconds that a revision's operation took, from the creation of its record to the last write by Helm that belongs to it; null when unknown.
-
-Unknown is a pending revision, whose client writes nothing while it waits; an uninstalled one, whose record was written again at the uninstall; and a superseded one that superseded none itself, as every first install. Both times are the server's. `drafts` stand newest first.
-*/
+ * Measures from the record's creation to the operation's last write, using server timestamps. `summaries` must be
+ * sorted newest first.
+ * Returns null for a pending revision, an uninstalled one (its record was rewritten), and a superseded one that did not
+ * supersede another, such as a first install.
+ */
 export const tookOf = (drafts: readonly Draft[], index: number): number | null => {
 	const draft = drafts[index];
 	if (draft === undefined || draft.created === null) {

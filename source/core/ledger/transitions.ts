@@ -4,14 +4,14 @@ import type {Status} from './types.ts';
 
 export type Operation = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'unlock';
 
-/** The record that a write concerns: a new one; the last; the one that an upgrade is based on; every one that is deployed; or every one that can be decoded. */
+/** The records that a transition updates. `original` is the base of an upgrade; `every` means all decodable records. */
 export type WrittenRecord = 'new' | 'last' | 'original' | 'every-deployed' | 'every';
 
 /**
-One status write that Helm makes.
-
-`from` null makes the record, `to` null removes it. `description` is what the write puts there, null where it leaves what was. `over` says, for the start of an operation, what the last record may be (null in it: there is none).
-*/
+ * One status change that Helm writes.
+ * A null `from` creates the record, a null `to` deletes it, and a null `description` leaves the description unchanged.
+ * `over` lists the statuses of the latest record that allow the operation to start, where null means no record.
+ */
 export type Transition = {
 	readonly operation: Operation;
 	readonly record: WrittenRecord;
@@ -28,7 +28,7 @@ const anyStatus: readonly Status[] = ['deployed', 'superseded', 'failed', 'pendi
 
 const install: readonly Transition[] = [
 	write({
-		operation: 'install', record: 'last', from: 'uninstalled', to: 'superseded', moment: 'a new release takes over the name', description: 'superseded-by-new',
+		operation: 'install', record: 'last', from: 'uninstalled', to: 'superseded', moment: 'a new release reuses the name', description: 'superseded-by-new',
 	}),
 	write({
 		operation: 'install', record: 'new', from: null, to: 'pending-install', moment: 'before anything is applied', description: 'install-underway', over: [null, 'uninstalled', 'failed', 'superseded'],
@@ -49,10 +49,10 @@ const upgrade: readonly Transition[] = [
 		operation: 'upgrade', record: 'original', from: 'deployed', to: 'superseded', moment: 'everything was applied, waits and hooks passed: first write',
 	}),
 	write({
-		operation: 'upgrade', record: 'original', from: 'failed', to: 'superseded', moment: 'the same, where a failed revision was the base',
+		operation: 'upgrade', record: 'original', from: 'failed', to: 'superseded', moment: 'an upgrade from a failed revision succeeded: first write',
 	}),
 	write({
-		operation: 'upgrade', record: 'new', from: 'pending-upgrade', to: 'deployed', moment: 'second write', description: 'upgrade-complete',
+		operation: 'upgrade', record: 'new', from: 'pending-upgrade', to: 'deployed', moment: 'the upgrade succeeded: second write', description: 'upgrade-complete',
 	}),
 	write({
 		operation: 'upgrade', record: 'new', from: 'pending-upgrade', to: 'failed', moment: 'something failed, or the client was interrupted', description: 'upgrade-failed',
@@ -67,7 +67,7 @@ const rollback: readonly Transition[] = [
 		operation: 'rollback', record: 'every-deployed', from: 'deployed', to: 'superseded', moment: 'everything was applied, waits and hooks passed: first write',
 	}),
 	write({
-		operation: 'rollback', record: 'new', from: 'pending-rollback', to: 'deployed', moment: 'second write',
+		operation: 'rollback', record: 'new', from: 'pending-rollback', to: 'deployed', moment: 'the rollback succeeded: second write',
 	}),
 	...anyStatus.filter(status => status !== 'superseded').map(from => write({
 		operation: 'rollback', record: 'last', from, to: 'superseded', moment: 'the apply failed: first write',
@@ -85,31 +85,30 @@ const uninstall: readonly Transition[] = [
 		operation: 'uninstall', record: 'last', from, to: 'uninstalling', moment: 'before anything is deleted', description: 'deleting',
 	})),
 	write({
-		operation: 'uninstall', record: 'last', from: 'uninstalling', to: 'uninstalled', moment: 'all was deleted, the history is kept', description: 'uninstall-complete',
+		operation: 'uninstall', record: 'last', from: 'uninstalling', to: 'uninstalled', moment: 'all resources were deleted and the history is kept', description: 'uninstall-complete',
 	}),
 	write({
-		operation: 'uninstall', record: 'every-deployed', from: 'deployed', to: 'superseded', moment: 'all was deleted, the history is kept',
+		operation: 'uninstall', record: 'every-deployed', from: 'deployed', to: 'superseded', moment: 'all resources were deleted and the history is kept',
 	}),
 	...anyStatus.map(from => write({
-		operation: 'uninstall', record: 'every', from, to: null, moment: 'all was deleted, and the history goes, oldest record first',
+		operation: 'uninstall', record: 'every', from, to: null, moment: 'all resources were deleted and the history is purged, oldest record first',
 	})),
 ];
 
 const unlock: readonly Transition[] = anyStatus.filter(status => isPending(status)).map(from => write({
-	operation: 'unlock', record: 'last', from, to: 'failed', moment: 'its controller finds the release locked', description: 'unlocked-by-flux',
+	operation: 'unlock', record: 'last', from, to: 'failed', moment: 'Flux helm-controller finds the release locked', description: 'unlocked-by-flux',
 }));
 
 /**
-Every status that Helm writes, in the order of writing, with the operation and the moment.
-
-Read in `pkg/action` of both majors and seen on 3.22.0 and 4.3.1 with a watch on the records. Flux's unlock stands here too, since it is what its controller does on every pending record. A write that keeps the status (a hook that starts, `helm test`, the base of a failed upgrade) is no transition.
-*/
+ * Every status change that Helm writes, in order, plus the unlock that Flux performs on pending records.
+ * Taken from `pkg/action` and verified by watching records on Helm 3.22.0 and 4.3.1. Writes that keep the status (a
+ * hook starting, `helm test`, the base of a failed upgrade) are not listed.
+ */
 export const transitions: readonly Transition[] = [...install, ...upgrade, ...rollback, ...uninstall, ...unlock];
 
-/** The write that starts an operation. */
 export const startOf = (operation: Operation): Transition | null => transitions.find(transition => transition.operation === operation && transition.from === null) ?? null;
 
-/** The statuses that a record can come to by Helm's writes, those given included. */
+/** The result includes the starting statuses. */
 export const reachable = (from: readonly Status[]): ReadonlySet<Status> => {
 	const found = new Set(from);
 	let known = 0;

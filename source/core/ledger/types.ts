@@ -1,17 +1,16 @@
 import type {StoredObject} from '../object/stored-object.ts';
 import type {DecodedRecord, Fault, Mismatch} from '../record/types.ts';
 
-/** Helm's statuses (`pkg/release/status.go`), plus null where neither body nor label says one. */
+/** Helm's release statuses (`pkg/release/status.go`). */
 export type Status = 'unknown' | 'deployed' | 'uninstalled' | 'superseded' | 'failed' | 'uninstalling' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
 
-/** One record of a release: its storage object and, once read, its body. */
 export type LedgerRecord = {
 	readonly object: StoredObject;
-	/** Null until the body was read. */
+	/** Null until the body is loaded. */
 	readonly decoded: DecodedRecord | null;
 };
 
-/** One release as the list of records knows it: grouped by the object's namespace and the name in label or object name. */
+/** Identifies a release by the namespace of its records and the release name in their labels or object names. */
 export type ReleaseReference = {
 	readonly namespace: string | null;
 	readonly name: string;
@@ -28,27 +27,27 @@ export type AnomalyCode =
 	| 'newest-undecodable'
 	| 'undecodable' // An older record that Helm skips
 	| 'restored-copy' // Creation order contradicts `last_deployed`
-	| 'elsewhere' // The object's namespace or name is not what the body says
+	| 'elsewhere' // The object's namespace or name does not match the body
 	| 'uninstalling-left-behind'
 	| 'size-near-limit'
-	| 'duplicate-revision' // Two objects hold one revision of one release
+	| 'duplicate-revision' // Two records contain the same revision
 	| 'unknown-status'
 	| 'no-info';
 
-/** Something in a history that Helm's own state machine could not have produced, or that will bite later. */
+/** A state in a release history that Helm could not have produced, or that will cause a failure later. */
 export type Anomaly = {
 	readonly code: AnomalyCode;
 	readonly revisions: readonly number[];
 	readonly message: string;
 };
 
-/** An older `pending-*` record under a newer finished one: cut off, and released by that revision. Not a lock. */
+/** An interrupted `pending-*` revision that no longer locks the release, because revision `releasedBy` followed it. */
 export type Scar = {readonly releasedBy: number};
 
 export type Revision = {
-	/** Body version, else label, else the object's name; null when none says one. */
+	/** Taken from the body, falling back to the label and then the object name. */
 	readonly revision: number | null;
-	/** Body status, else label. */
+	/** Taken from the body, falling back to the label. */
 	readonly status: Status | string | null;
 	readonly statusSource: 'body' | 'label';
 	readonly description: string | null;
@@ -56,15 +55,17 @@ export type Revision = {
 	readonly chartVersion: string | null;
 	readonly appVersion: string | null;
 	readonly applyMethod: string | null;
-	/** Server-side creation time of the record; only where a dump lost it the client's `last_deployed`. RFC 3339, UTC. */
+	/** The record's `creationTimestamp`, falling back to `last_deployed`. RFC 3339 in UTC. */
 	readonly created: string | null;
-	/** Seconds from creation to the last write that belongs to this revision; null when unknown. */
+	/** The duration of the operation in seconds, or null if unknown. */
 	readonly took: number | null;
 	/** The field manager that wrote last (`Helm` for Helm itself). */
 	readonly writer: string | null;
-	/** Null when status and description cannot tell, or when the body was not read. */
+	/** Null if the status and description are inconclusive or the body is not loaded. */
 	readonly completed: boolean | null;
+	/** Set if this is an abandoned pending revision. */
 	readonly scar: Scar | null;
+	/** The decode error, if any. */
 	readonly fault: Fault | null;
 	readonly mismatches: readonly Mismatch[];
 	readonly record: LedgerRecord;
@@ -72,7 +73,7 @@ export type Revision = {
 
 export type LockVerdict = 'held' | 'stale' | 'final-write-lost' | 'cannot-tell' | 'none';
 
-/** The lock that the newest record is, if it is one, and how sure we are that nobody holds it. */
+/** A pending latest revision, and the verdict on whether its operation is still running. */
 export type Lock = {
 	readonly revision: number;
 	readonly verdict: LockVerdict;
@@ -81,27 +82,27 @@ export type Lock = {
 	readonly reasons: readonly string[];
 };
 
-/** A release's records, newest first, as Helm would read them and as they are. */
+/** A release's revisions, newest first, including those that Helm cannot read. */
 export type History = {
 	/** Set for files that a user saved, where a missing revision may still exist in the cluster. */
 	readonly mayBePartial?: true;
 	readonly release: ReleaseReference;
 	readonly revisions: readonly Revision[];
-	/** What Helm takes for last (highest body version among decodable) and deployed (label, highest). */
+	/** As seen by Helm: the highest decodable revision, and the highest one labeled deployed. */
 	readonly believed: {readonly last: number | null; readonly deployed: number | null};
 	readonly anomalies: readonly Anomaly[];
-	/** True when every body was read. */
+	/** True if all record bodies are loaded. */
 	readonly complete: boolean;
 };
 
-/** One row of the list of releases. `source` says whether a body stands behind the status. */
+/** One row of the release list. `source` says whether the status comes from the label or the decoded record. */
 export type ReleaseRow = {
 	readonly namespace: string | null;
 	readonly name: string;
 	readonly driver: 'secret' | 'configmap' | 'sql';
 	readonly revision: number | null;
 	readonly status: Status | string | null;
-	/** RFC 3339 UTC: newest managedFields time or creation time of the newest record. */
+	/** The latest record's most recent managedFields or creation time. RFC 3339 in UTC. */
 	readonly updated: string | null;
 	readonly created: string | null;
 	readonly source: 'label' | 'record';
@@ -112,7 +113,7 @@ export type ReleaseRow = {
 	readonly appVersion: string | null;
 	readonly description: string | null;
 	readonly faults: ReadonlyArray<{readonly code: string; readonly message: string}>;
-	/** Newest revision below this one that completed by its label alone; null when the list does not know. */
+	/** The newest earlier revision labeled deployed or superseded, if any. */
 	readonly lastGood: number | null;
 	readonly newest: LedgerRecord;
 };

@@ -5,21 +5,20 @@ import {millisecondsOf} from './times.ts';
 import type {ReleaseRow} from './types.ts';
 
 /**
-How badly a release needs somebody, as far as its newest record alone says.
-
-`broken` needs a person, `running` may be at work right now, `gone` was uninstalled with its history kept, `fine` is deployed by its record.
-*/
+ * Based only on the latest record: `broken` needs attention, `running` may have an operation in progress, `fine` is
+ * deployed, and `gone` was uninstalled with `--keep-history`.
+ */
 export type Urgency = 'broken' | 'running' | 'fine' | 'gone';
 
-/** What each urgency is worth in a list that shows the worst first. */
 const order: readonly Urgency[] = ['broken', 'running', 'fine', 'gone'];
 
-/** Faults that tell of the record's kind or place and are no call for help by themselves. */
+/** These errors do not make a release count as broken. */
 const harmless = new Set(['helm2']);
 
 /**
-Judges one row. A pending or uninstalling record counts as running until the threshold of a lock has passed since its creation (for `uninstalling`, since its last change); where no time decides, it is broken: somebody has to look.
-*/
+ * A pending or uninstalling release counts as running until the stale threshold has passed since its creation (for
+ * `uninstalling`, since its last change). If its age is unknown, it counts as broken.
+ */
 export const urgencyOf = (row: ReleaseRow, clock: LockClock): Urgency => {
 	if (row.faults.some(({code}) => !harmless.has(code))) {
 		return 'broken';
@@ -45,10 +44,10 @@ const weight: Readonly<Record<string, number>> = {
 	uninstalling: 5,
 };
 
-/** Within the broken: locks, failures, what cannot be read, half uninstalls, the rest. */
+/** Orders broken releases: pending, failed, unreadable, uninstalling, then deployed. */
 const weightOf = (row: ReleaseRow): number => weight[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
 
-/** Sorts rows worst first, then by status, namespace and name: the same rows give the same order. */
+/** Breaks ties by status, namespace and name, so the order is deterministic. */
 export const worstFirst = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] => rows
 	.map(row => ({row, urgency: order.indexOf(urgencyOf(row, clock)), weight: weightOf(row)}))
 	.toSorted((a, b) => firstDifference(

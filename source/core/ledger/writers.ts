@@ -1,14 +1,14 @@
 import type {StoredObject, Writer} from '../object/stored-object.ts';
 import {latest, millisecondsOf} from './times.ts';
 
-/** The field manager of Helm's command line on its own records, with a capital letter (seen on 3.22.0 and 4.3.1; what it applies to live objects it owns as `helm`). */
+/** The Helm CLI writes release records as `Helm`, but chart resources as `helm` (verified on 3.22.0 and 4.3.1). */
 export const helmManager = 'Helm';
 
 /**
-Programs that write records through Helm's library, by the beginning of their field manager.
-
-The manager is the part of the client's user agent before the slash; the Kubernetes client takes the program's name for it, to which Terraform adds its version (`terraform-provider-helm_v2.13.0_x5`).
-*/
+ * Tools that write records through the Helm SDK, keyed by field manager prefix.
+ * The field manager is the user agent up to the first slash, which defaults to the executable's name. Terraform's
+ * includes a version (`terraform-provider-helm_v2.13.0_x5`).
+ */
 export const libraryManagers = {
 	'helm-controller': 'flux',
 	'terraform-provider-helm': 'terraform',
@@ -17,18 +17,18 @@ export const libraryManagers = {
 	'crossplane-helm-provider': 'crossplane',
 } as const;
 
-/** Whether a manager works on records as Helm does: its command line, or a program that uses Helm's library. Anything else is a hand. */
+/** Matches the Helm CLI and tools built on the Helm SDK. Any other field manager indicates a manual edit. */
 export const writesAsHelm = (manager: string): boolean => manager === helmManager || Object.keys(libraryManagers).some(name => manager.startsWith(name));
 
-/** Who wrote a record last, by the server's own account; null where the object shows no writers. Of equal times the one listed last, as the server sorts by time. */
+/** If timestamps are equal, the later entry wins, because the server sorts managedFields by time. */
 export const lastWriter = (object: StoredObject): Writer | null => object.writers.toReversed().toSorted((a, b) => (millisecondsOf(b.time) ?? 0) - (millisecondsOf(a.time) ?? 0))[0] ?? null;
 
-/** When Helm (or a program that uses its library) last changed the record, in milliseconds; null when the object does not show it. */
+/** Returns when Helm or a Helm SDK tool last changed the record, in epoch milliseconds, or null if unknown. */
 export const lastHelmWrite = (object: StoredObject): number | null => latest(object.writers.filter(({manager}) => writesAsHelm(manager)).map(({time}) => millisecondsOf(time)));
 
 /**
-When the record was last changed by anyone, else when it was made, by the server's clock.
-
-Never the labels `createdAt` and `modifiedAt`: Helm overlays them with the release's own label map, so a new revision inherits its predecessor's `modifiedAt` and an update loses `createdAt` (helm/helm issue 32404; seen on 3.22.0 and 4.3.1).
-*/
+ * Returns the server time of the record's last change, or of its creation.
+ * The `createdAt` and `modifiedAt` labels are unreliable: Helm overwrites them with the release's own labels, so a new
+ * revision inherits `modifiedAt` and an update loses `createdAt` (helm/helm issue 32404; verified on 3.22.0 and 4.3.1).
+ */
 export const lastChange = (object: StoredObject): number | null => latest([millisecondsOf(object.createdAt), ...object.writers.map(({time}) => millisecondsOf(time))]);

@@ -3,19 +3,19 @@ import {millisecondsOf} from '../times.ts';
 import type {Anomaly} from '../types.ts';
 import {capital, numbersOf, revisionsInWords} from '../words.ts';
 
-/** Creation times have whole seconds, and API servers of one cluster need not agree to the last one. */
+/** Creation timestamps have one-second resolution, and the API servers of a cluster can differ slightly. */
 const tie = 1000;
 
-/** How far the clocks of two clients may be apart, in milliseconds, before their times count. */
 const clockSkew = 600_000;
 
 const deployedAt = ({record}: Draft): number | null => millisecondsOf(record.decoded?.release?.lastDeployed ?? null);
 
 /**
-Records that were put back or copied: their creation contradicts their number or `last_deployed`.
-
-Numbers are given out in the order of creation, and both times of a record are taken at the start of its operation, the one by the server and the other by the client. So a record that was created after a newer one came later from a backup (all at one second is no sign), and so did one whose `last_deployed` is far before both its own creation and that of an older revision (a client whose clock is ahead makes the first of the two alone).
-*/
+ * Finds records that were restored or copied, based on their timestamps.
+ * Revisions are numbered in creation order, so a record created after a higher revision came from a backup. So did a
+ * record whose `last_deployed` is long before both its own creation and an older revision's `last_deployed`. Both
+ * conditions are required, because client clock skew can cause one of them.
+ */
 export const restoredCopies = (drafts: readonly Draft[]): readonly Anomaly[] => {
 	const dated = drafts.filter(({created, revision}) => created !== null && revision !== null);
 	const found = new Set<Draft>();
@@ -48,6 +48,6 @@ export const restoredCopies = (drafts: readonly Draft[]): readonly Anomaly[] => 
 		: [{
 			code: 'restored-copy',
 			revisions,
-			message: `${capital(revisionsInWords(revisions))} ${revisions.length === 1 ? 'was' : 'were'} restored or copied: the order of creation does not fit the order of deployment. Ages of such records say when they were put back.`,
+			message: `${capital(revisionsInWords(revisions))} ${revisions.length === 1 ? 'was' : 'were'} restored or copied: the creation order does not match the deployment order. Ages are measured from the restore.`,
 		}];
 };

@@ -6,10 +6,10 @@ import {capital, joinAnd, listNumbers, numbersOf, revisionsInWords} from '../wor
 const saysDeployed = ({labelStatus, status}: Draft): boolean => labelStatus === 'deployed' || status === 'deployed';
 
 /**
-More than one deployed revision, by label or body.
-
-Two clients at once leave it (an upgrade that ends after a rollback took over), and so do edits of one record. Helm takes the highest one labelled deployed; an upgrade supersedes that one alone, and the others stay deployed for good (seen on both majors).
-*/
+ * Finds multiple revisions marked deployed in their label or body, which concurrent clients or manual edits can cause.
+ * Helm uses the highest one labeled deployed. An upgrade supersedes only that one, so the others stay deployed
+ * (verified on Helm 3 and 4).
+ */
 export const severalDeployed = (drafts: readonly Draft[]): readonly Anomaly[] => {
 	const found = drafts.filter(draft => draft.read && saysDeployed(draft));
 	if (new Set(found.map(({record}) => record.object)).size < 2) {
@@ -22,9 +22,9 @@ export const severalDeployed = (drafts: readonly Draft[]): readonly Anomaly[] =>
 		code: 'several-deployed',
 		revisions: numbersOf(found),
 		message: [
-			`${capital(revisionsInWords(numbersOf(found)))} say deployed at once.`,
+			`${capital(revisionsInWords(numbersOf(found)))} are marked deployed at the same time.`,
 			...split.map(({revision, labelStatus, status}) => `Revision ${revision}: label ${labelStatus ?? 'none'}, body ${status ?? 'none'}.`),
-			base.length === 0 ? 'None is labelled so: Helm finds no deployed one.' : `Helm takes ${Math.max(...base)} for the deployed one.`,
+			base.length === 0 ? 'None is labeled deployed, so Helm finds no deployed revision.' : `Helm treats revision ${Math.max(...base)} as deployed.`,
 		].join(' '),
 	}];
 };
@@ -32,10 +32,10 @@ export const severalDeployed = (drafts: readonly Draft[]): readonly Anomaly[] =>
 const explains = (status: string | null): boolean => isPending(status) || status === 'failed' || status === 'uninstalling' || status === 'uninstalled';
 
 /**
-No deployed revision, and a newest one that does not say why.
-
-A pending, failed or uninstalled newest record explains it, and so does an unreadable one above it: Helm itself leaves these (a first install, a rollback whose apply failed, the moment between the two last writes of an upgrade).
-*/
+ * Reports a history with no deployed revision, unless the latest record is pending, failed, uninstalled or unreadable.
+ * Helm itself leaves nothing deployed during a first install, after a failed rollback and between the last two writes
+ * of an upgrade.
+ */
 export const noneDeployed = (drafts: readonly Draft[]): readonly Anomaly[] => {
 	const read = drafts.filter(draft => draft.read);
 	const [newest] = read;
@@ -48,34 +48,36 @@ export const noneDeployed = (drafts: readonly Draft[]): readonly Anomaly[] => {
 		code: 'none-deployed',
 		revisions: numbersOf([newest]),
 		message: newest.status === 'superseded'
-			? `Nothing is deployed, and revision ${newest.revision}, the newest that Helm reads, says superseded: the one that superseded it is gone.`
-			: `Nothing is deployed, and the status of revision ${newest.revision}, ${newest.status ?? 'none'}, does not say why.`,
+			? `No revision is deployed. Revision ${newest.revision}, the latest that Helm can read, is superseded, but its successor is missing.`
+			: `No revision is deployed, and the status of revision ${newest.revision} (${newest.status ?? 'none'}) does not explain why.`,
 	}];
 };
 
-/** An `uninstalling` record: its deletion has not ended, or broke off. Under a newer record it stays so for good. */
+/**
+ * An `uninstalling` record means a running or interrupted uninstall. Helm never updates it once a newer revision
+ * exists.
+ */
 export const uninstallingLeft = (drafts: readonly Draft[]): readonly Anomaly[] => {
 	const read = drafts.filter(draft => draft.read);
 	const found = read.filter(({status}) => status === 'uninstalling');
 	const older = found.filter(draft => draft !== read[0]);
 	return [
-		...(found.length > older.length ? [{code: 'uninstalling-left-behind' as const, revisions: numbersOf([read[0]!]), message: `Revision ${read[0]!.revision} says uninstalling: the uninstall still runs, or it broke off and objects are left.`}] : []),
+		...(found.length > older.length ? [{code: 'uninstalling-left-behind' as const, revisions: numbersOf([read[0]!]), message: `Revision ${read[0]!.revision} is uninstalling: the uninstall is still running, or was interrupted and left resources behind.`}] : []),
 		...(older.length === 0
 			? []
 			: [{
 				code: 'uninstalling-left-behind' as const,
 				revisions: numbersOf(older),
-				message: `${capital(revisionsInWords(numbersOf(older)))} ${older.length === 1 ? 'stays' : 'stay'} uninstalling under a newer record: an uninstall broke off there, and what it had deleted came back only as far as a newer revision holds it.`,
+				message: `${capital(revisionsInWords(numbersOf(older)))} ${older.length === 1 ? 'is' : 'are'} still marked uninstalling after an interrupted uninstall. Deleted resources were recreated only if a newer revision includes them.`,
 			}]),
 	];
 };
 
-/** Two objects that hold one revision. Helm reads both, and takes either. */
 export const duplicates = (drafts: readonly Draft[]): readonly Anomaly[] => {
 	const byRevision = Map.groupBy(drafts.filter(draft => draft.read && draft.revision !== null), ({revision}) => revision!);
 	return [...byRevision].filter(([, same]) => same.length > 1).map(([revision, same]) => ({
 		code: 'duplicate-revision' as const,
 		revisions: [revision],
-		message: `${same.length} objects hold revision ${listNumbers([revision])}: ${joinAnd(same.map(({record}) => record.object.name + (record.object.origin === null ? '' : ` (${record.object.origin})`)))}. Helm takes one of them, and which is chance.`,
+		message: `${same.length} release records contain revision ${listNumbers([revision])}: ${joinAnd(same.map(({record}) => record.object.name + (record.object.origin === null ? '' : ` (${record.object.origin})`)))}. Helm picks one of them arbitrarily.`,
 	}));
 };

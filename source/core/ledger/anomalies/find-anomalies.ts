@@ -8,7 +8,7 @@ import {labelMismatches, recordsElsewhere} from './mismatches.ts';
 import {nearLimit} from './size.ts';
 import {undecodable, unknownStatuses, withoutInfo} from './undecodable.ts';
 
-/** All that is wrong with a history, the gravest kinds first. `drafts` stand newest first; `completed` says which of them completed. */
+/** Returns the anomalies in a release history, most serious first. `summaries` must be sorted newest first. */
 export const findAnomalies = (drafts: readonly Draft[], completed: ReadonlyMap<Draft, boolean | null>): readonly Anomaly[] => [
 	...recordsElsewhere(drafts),
 	...undecodable(drafts),

@@ -4,10 +4,10 @@ import {lastHelmWrite} from '../writers.ts';
 import {capital, numbersOf, revisionsInWords} from '../words.ts';
 
 /**
-Whether Helm's own pruning explains a gap right above the oldest record.
-
-Pruning takes the oldest records first, of any status, but never the newest deployed one (`removeLeastRecent` of both majors). So failures above a deployed revision are pruned while it stays. It is superseded by the next success, which then is the newest record, and goes with the pruning of the operation after that.
-*/
+ * Checks whether Helm's history pruning explains a gap directly after the oldest record.
+ * Pruning deletes the oldest records but never the latest deployed one (`removeLeastRecent` in Helm 3 and 4), so later
+ * failures are pruned while it remains. The next success supersedes it, and the operation after that prunes it.
+ */
 const isPruned = (above: readonly Draft[], oldest: Draft, completed: ReadonlyMap<Draft, boolean | null>): boolean => {
 	const [newest, ...between] = above;
 	if (newest === undefined || between.some(draft => completed.get(draft) === true)) {
@@ -23,10 +23,9 @@ const isPruned = (above: readonly Draft[], oldest: Draft, completed: ReadonlyMap
 };
 
 /**
-Revisions that are missing between those that are there.
-
-The oldest ones are no gap: they are pruned (ten are kept by default). Undecodable records fill their place. `drafts` stand newest first.
-*/
+ * Finds revisions missing between existing records. Revisions before the oldest record are ignored, since Helm keeps
+ * only ten by default. Undecodable records count as present. `summaries` must be sorted newest first.
+ */
 export const gaps = (drafts: readonly Draft[], completed: ReadonlyMap<Draft, boolean | null>): readonly Anomaly[] => {
 	const numbered = drafts.filter(({revision}) => revision !== null);
 	const missing: number[] = [];
@@ -41,7 +40,7 @@ export const gaps = (drafts: readonly Draft[], completed: ReadonlyMap<Draft, boo
 			continue;
 		}
 
-		// A number far off must not fill the memory: the ends say enough.
+		// Cap the list so that a huge revision number cannot exhaust memory.
 		const count = Math.min(draft.revision! - below.revision! - 1, 1000);
 		missing.push(...Array.from({length: count}, (_, offset) => below.revision! + 1 + offset));
 	}
@@ -51,6 +50,6 @@ export const gaps = (drafts: readonly Draft[], completed: ReadonlyMap<Draft, boo
 		: [{
 			code: 'gap',
 			revisions: missing.toSorted((a, b) => b - a),
-			message: `${capital(revisionsInWords(missing))} ${missing.length === 1 ? 'is' : 'are'} missing between ${numbersOf(numbered).at(-1)} and ${numbersOf(numbered)[0]}: deleted by hand, or lost. Helm cannot roll back there; nothing else depends on it.`,
+			message: `${capital(revisionsInWords(missing))} ${missing.length === 1 ? 'is' : 'are'} missing between revisions ${numbersOf(numbered).at(-1)} and ${numbersOf(numbered)[0]} (deleted manually or lost). Helm cannot roll back to a missing revision; nothing else is affected.`,
 		}];
 };

@@ -7,32 +7,30 @@ import {capital, joinAnd, numbersOf, recordInWords} from '../words.ts';
 
 const quoted = (value: string): string => `\`${value}\``;
 
-/** Label against body, in words. */
 const sides = ({field, body, label, object}: Mismatch): string => joinAnd([
-	...(body === null ? [] : [`the body says ${field} ${quoted(body)}`]),
-	...(label === null || label === body ? [] : [`the label${body === null ? ` says ${field}` : ''} ${quoted(label)}`]),
-	...(object === null || object === body ? [] : [`the object itself ${quoted(object)}`]),
+	...(body === null ? [] : [`the body has ${field} ${quoted(body)}`]),
+	...(label === null || label === body ? [] : [`the label has${body === null ? ` ${field}` : ''} ${quoted(label)}`]),
+	...(object === null || object === body ? [] : [`the object metadata has ${quoted(object)}`]),
 ]);
 
 const consequence = (fields: ReadonlySet<string>): string => fields.has('status')
-	? ' Helm takes the status for its lock from the body, and what is deployed from the label.'
+	? ' Helm checks the body for a pending operation, but finds the deployed revision by label.'
 	: '';
 
 /**
-Records whose labels and body disagree.
-
-Helm asks by labels and then believes the body (`pkg/storage/storage.go` of both majors), so each of the two decides something, and a change of one alone has half an effect.
-*/
+ * Helm selects records by label and then uses their body (`pkg/storage/storage.go` in Helm 3 and 4), so editing only
+ * one of the two has a partial effect.
+ */
 export const labelMismatches = (drafts: readonly Draft[]): readonly Anomaly[] => drafts.flatMap(draft => {
 	const {record, revision} = draft;
 	const named = capital(recordInWords(revision, record.object.name));
 	if (!isHelm2(record.object) && record.object.labels['owner'] !== 'helm') {
-		return [{code: 'label-mismatch' as const, revisions: numbersOf([draft]), message: `${named} has no label owner=helm: Helm does not see it.`}];
+		return [{code: 'label-mismatch' as const, revisions: numbersOf([draft]), message: `${named} has no owner=helm label, so Helm ignores it.`}];
 	}
 
 	const missing = ['name', 'status'].filter(label => record.object.labels[label] === undefined);
 	if (!isHelm2(record.object) && missing.length > 0) {
-		return [{code: 'label-mismatch' as const, revisions: numbersOf([draft]), message: `${named} has no label ${joinAnd(missing)}: Helm does not find it ${missing.includes('name') ? 'as one of this release' : 'when it looks for the deployed one'}.`}];
+		return [{code: 'label-mismatch' as const, revisions: numbersOf([draft]), message: `${named} has no ${missing.join(' or ')} label, so Helm cannot find it ${missing.includes('name') ? 'as part of this release' : 'when it looks for the deployed revision'}.`}];
 	}
 
 	const found = (record.decoded?.mismatches ?? []).filter(({body, label}) => label !== null && label !== body);
@@ -46,10 +44,9 @@ export const labelMismatches = (drafts: readonly Draft[]): readonly Anomaly[] =>
 });
 
 /**
-Records that are not where their body says: another namespace, or an object name of another release or revision.
-
-Helm acts in the namespace that it is called with and not in the body's: a rollback of a moved record ends well and creates the objects in the wrong place (seen on both majors).
-*/
+ * Finds records whose namespace or object name does not match their body. Helm uses the namespace it is called with, so
+ * rolling back a moved record succeeds but creates resources in the wrong namespace (verified on Helm 3 and 4).
+ */
 export const recordsElsewhere = (drafts: readonly Draft[]): readonly Anomaly[] => drafts.flatMap(draft => {
 	const found = placesApart(draft.record.decoded?.mismatches ?? []);
 	return found.length === 0
@@ -57,6 +54,6 @@ export const recordsElsewhere = (drafts: readonly Draft[]): readonly Anomaly[] =
 		: [{
 			code: 'elsewhere' as const,
 			revisions: numbersOf([draft]),
-			message: `${capital(recordInWords(draft.revision, draft.record.object.name))} was moved or copied: ${found.map(({field, body, object}) => `its object says ${field} ${quoted(object!)}, its body ${quoted(body!)}`).join('; ')}. Helm would act where the object is, with what the body holds.`,
+			message: `${capital(recordInWords(draft.revision, draft.record.object.name))} was moved or copied: ${found.map(({field, body, object}) => `${field} is ${quoted(object!)} in its metadata but ${quoted(body!)} in its body`).join('; ')}. Helm would apply its manifest in the namespace where the record is now stored.`,
 		}];
 });
