@@ -1,8 +1,9 @@
 /**
-The ways on which names lead back to themselves, as the names along each with the first again at its end: `a, b, a`. Ways that share a name are told as one of them. Names that are led to and are no keys lead nowhere.
-
-What leads to nothing that is left is taken away until all that is left leads to something that is left: from there every way goes in a circle. So a file of thousands of names is read in moments, whatever leads where.
-*/
+ * Finds cycles in a directed graph, each with its first node repeated at the end: `a, b, a`. Only one of several
+ * overlapping cycles is reported. Edges to unknown nodes are ignored.
+ * Nodes without outgoing edges are removed repeatedly, after which every remaining path leads to a cycle. This keeps
+ * the running time linear.
+ */
 export const circles = (graph: ReadonlyMap<string, readonly string[]>): ReadonlyArray<readonly string[]> => {
 	const before = new Map<string, string[]>(graph.keys().map(name => [name, []]));
 	const open = new Map<string, number>();
@@ -43,10 +44,10 @@ export const circles = (graph: ReadonlyMap<string, readonly string[]>): Readonly
 	return open.keys().map(start => follow(start)).filter(way => way.length > 0).toArray();
 };
 
-/** So many names of a circle are told at most; one that is longer is told by its beginning and its end. */
+/** Longer cycles are abbreviated in the middle. */
 const mostNames = 8;
 
-/** A circle in words: `a inherits b, which inherits a`. */
+/** Formats a cycle as `a inherits b, which inherits a`. */
 export const circleInWords = (circle: readonly string[], verb: string): string => {
 	const [first, ...rest] = circle.length > mostNames ? [...circle.slice(0, mostNames / 2), '…', ...circle.slice(-2)] : circle;
 	return `${first!} ${verb} ${rest.join(`, which ${verb} `)}`;

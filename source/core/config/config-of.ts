@@ -6,21 +6,21 @@ import {parseConfig} from './parse.ts';
 import {configProblem} from './problem.ts';
 import type {Config} from './types.ts';
 
-/** Where a text that was decoded with replacements first lost something. */
+/** Locates the first U+FFFD, which the decoder substitutes for invalid UTF-8. */
 const lostAt = (text: string): {readonly line: number; readonly column: number} => {
 	const before = text.slice(0, Math.max(text.indexOf('\u{FFFD}'), 0)).split('\n');
 	return {line: before.length, column: before.at(-1)!.length + 1};
 };
 
-/** Makes the config of a file's bytes, for the rows that the runbook has. UTF-8, or UTF-16 as Windows writes it. Problem `config-invalid`, with every fault that was found. */
+/** Parses a UTF-8 or UTF-16 config file. Errors: `config-invalid`, listing the validation errors. */
 export const configOf = (bytes: Uint8Array, file: string): Result<Config> => {
 	const text = textOfInput(bytes);
 	if (text === null) {
-		return configProblem(file, [{line: 1, column: 1, message: 'this is no text'}]);
+		return configProblem(file, [{line: 1, column: 1, message: 'not a text file'}]);
 	}
 
 	if (!isUtf8(bytes) && text.includes('\u{FFFD}')) {
-		return configProblem(file, [{...lostAt(text), message: 'this is no UTF-8 text'}]);
+		return configProblem(file, [{...lostAt(text), message: 'invalid UTF-8'}]);
 	}
 
 	const parsed = parseConfig(text, {file, rows: rows.map(({id}) => id)});

@@ -11,12 +11,12 @@ import {readRunbook} from './sections/runbook.ts';
 import {openSource, type Source} from './source.ts';
 import {noConfig, type Config, type ConfigFault} from './types.ts';
 
-/** A config file as it counts, or everything that is wrong with it, in the order of the file. */
+/** The parsed config, or all validation errors in file order. */
 export type ParsedConfig = {readonly ok: true; readonly value: Config} | {readonly ok: false; readonly faults: readonly ConfigFault[]};
 
 type FoundPolicies = {readonly release: PolicyTree | null; readonly policies: ReadPolicies | null; readonly releases: ReadReleases | null};
 
-/** Joins the three sections that policies are made of, and tells what stands against them together. */
+/** Combines the `release`, `policies` and `releases` sections and validates them against each other. */
 const policiesOf = (file: string, found: FoundPolicies | null, source: Source): ReleasePolicies => {
 	const [named, chosen] = [found?.policies ?? nonePolicies, found?.releases ?? noneReleases];
 	checkNames(named, chosen, source);
@@ -28,10 +28,10 @@ const policiesOf = (file: string, found: FoundPolicies | null, source: Source): 
 };
 
 /**
-Reads the text of a config file. `file` is its name, for those who tell where a setting is from; `rows` are the identifiers of the runbook's rows.
-
-Nothing in it is guessed: an unknown key, one that stands in the wrong place or twice, a value of another type and a key without a value are faults. An empty file, or one with comments alone, settles nothing. The same text gives the same answer, whatever it is.
-*/
+ * Parses a config file, given its name (for messages) and the valid runbook rule IDs.
+ * Validation is strict: unknown, misplaced or duplicate keys, wrong types and missing values are all errors. A file
+ * that is empty or has only comments yields the defaults.
+ */
 export const parseConfig = (text: string, {file, rows}: {readonly file: string; readonly rows: readonly string[]}): ParsedConfig => {
 	const source = openSource(text, rows);
 	const {root, isYaml} = source;

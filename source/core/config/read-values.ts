@@ -5,34 +5,33 @@ import {suggest} from '../text/suggest.ts';
 import {wrongKind, type Reader} from './read.ts';
 import type {Source, Spot} from './source.ts';
 
-/** What a scalar says; undefined where there is none, or nothing is written. */
+/** Returns undefined if the node is empty or is not a scalar. */
 const scalarAt = ({node}: Spot, {resolved}: Source): unknown => {
 	const found = resolved(node);
 	return isScalar(found) ? found.value ?? undefined : undefined;
 };
 
-/** Reads `true` or `false`. Other words for them are text in YAML 1.2. */
+/** In YAML 1.2, `yes`, `no`, `on` and `off` are strings, not booleans. */
 export const readSwitch: Reader<boolean> = (spot, source) => {
 	const value = scalarAt(spot, source);
 	return typeof value === 'boolean' ? value : wrongKind(spot, source.resolved(spot.node), 'true or false', source);
 };
 
-/** Reads a number of things: whole, and not below zero. */
 export const readCount: Reader<number> = (spot, source) => {
 	const value = scalarAt(spot, source);
 	if (typeof value !== 'number') {
 		return wrongKind(spot, source.resolved(spot.node), 'a number', source);
 	}
 
-	// As many as a flag takes
+	// The upper bound matches that of the command-line flag.
 	return Number.isSafeInteger(value) && value >= 0 && value <= 999_999
 		? value
-		: source.fault(spot.at, `${spot.name} is ${value}; it has to be a whole number from 0 to 999999`);
+		: source.fault(spot.at, `${spot.name} is ${value}; expected an integer from 0 to 999999`);
 };
 
 const asDuration = 'a duration with units, such as 90s, 5m or 1h30m';
 
-/** Reads a duration as Go writes it, in seconds. A bare 0 is one, as in Go; of any other bare number nobody could tell the unit. */
+/** Reads a Go duration and returns seconds. As in Go, only 0 may omit the unit. */
 export const readDuration: Reader<number> = (spot, source) => {
 	const value = scalarAt(spot, source);
 	if (typeof value !== 'string' && typeof value !== 'number') {
@@ -46,11 +45,10 @@ export const readDuration: Reader<number> = (spot, source) => {
 	}
 
 	return text.startsWith('-')
-		? source.fault(spot.at, `${spot.name} is ${text}, which is negative; it has to be ${asDuration}`)
-		: source.fault(spot.at, `${spot.name} is ${typeof value === 'number' ? `the number ${text}` : JSON.stringify(text)}; it has to be ${asDuration}`);
+		? source.fault(spot.at, `${spot.name} is ${text}, which is negative; expected ${asDuration}`)
+		: source.fault(spot.at, `${spot.name} is ${typeof value === 'number' ? `the number ${text}` : JSON.stringify(text)}; expected ${asDuration}`);
 };
 
-/** Reads one of a few words. */
 export const readChoice = <T extends string>(choices: readonly T[]): Reader<T> => (spot, source) => {
 	const value = scalarAt(spot, source);
 	const found = choices.find(choice => choice === value);
@@ -64,5 +62,5 @@ export const readChoice = <T extends string>(choices: readonly T[]): Reader<T> =
 	}
 
 	const meant = suggest(value, choices);
-	return source.fault(spot.at, `${spot.name} is ${JSON.stringify(value)}; it has to be ${wanted}${meant === null ? '' : `. Did you mean ${meant}?`}`);
+	return source.fault(spot.at, `${spot.name} is ${JSON.stringify(value)}; expected ${wanted}${meant === null ? '' : `. Did you mean ${meant}?`}`);
 };

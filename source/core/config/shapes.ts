@@ -1,11 +1,10 @@
-/** What may be settled for all operations of a release, and for each alone. */
 const tree = ['timeout', 'chart_hooks', 'wait', 'history', 'rollback', 'uninstall', 'upgrade'] as const;
 
 /**
-Every place of the config file that has keys of its own, with the keys: what is allowed where, and where a key that stands in the wrong place belongs.
-
-`ROW`, `NAME` and `[]` stand for any row of the runbook, any name and any item of a list; an empty name is the file as a whole. What is below `release` is the same below a policy and an entry of `releases`.
-*/
+ * The allowed keys of each config section.
+ * `ROW` stands for a runbook rule ID, `NAME` for a policy name, `[]` for a list item and the empty path for the top
+ * level. The sections under `release` also apply to named policies and `releases` entries.
+ */
 export const shapes = {
 	'': ['drift', 'runbook', 'protected', 'release', 'policies', 'releases', 'dependencies'],
 	drift: ['ignore'],
@@ -28,18 +27,19 @@ export const shapes = {
 
 export type Shape = keyof typeof shapes;
 
-/** The keys of a shape. */
 export type KeyOf<S extends Shape> = (typeof shapes)[S][number];
 
-/** The beginning of a place that is in a `release` tree. */
 const root = /^(?:release|policies\.[^.\[]+|releases\[\d+\])(?=$|[.\[])/v;
 
 const hasKey = (key: string) => ([, keys]: readonly [string, readonly string[]]): boolean => keys.includes(key);
 
-/** Where a key belongs that stands somewhere else, by names of places; empty for one that nobody knows. In a `release` tree, a policy and an entry among them, it is meant for that tree if it has such a key. */
+/**
+ * Lists the sections in which a misplaced key is valid. Prefers sections of the `release` block, policy or entry that
+ * the key appears in.
+ */
 export const homesOf = (key: string, place: string): readonly string[] => {
 	const all = Object.entries<readonly string[]>(shapes).filter(hasKey(key)).map(([shape]) => shape);
 	const here = root.exec(place)?.[0] ?? null;
 	const near = all.filter(shape => /^release(?:$|\.)/v.test(shape)).map(shape => shape.replace(/^release/v, () => here ?? 'release'));
-	return (here === null || near.length === 0 ? all : near).map(shape => shape === '' ? 'the top of the file' : shape);
+	return (here === null || near.length === 0 ? all : near).map(shape => shape === '' ? 'the top level of the file' : shape);
 };

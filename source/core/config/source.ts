@@ -11,51 +11,50 @@ import {
 } from 'yaml';
 import type {ConfigFault} from './types.ts';
 
-/** A place of the file: what stands there, with a name for people such as `drift.ignore[0].paths`; the file as a whole has an empty one. */
+/** A node in the config file. `name` is its path, such as `drift.ignore[0].paths`, and is empty for the root. */
 export type Spot = {
-	/** Null where nothing stands: a key without a value. */
+	/** Null for a key without a value. */
 	readonly node: Node | null;
-	/** Offset of what a fault about it points at. */
+	/** The offset that error messages point to. */
 	readonly at: number;
 	readonly name: string;
 };
 
-/** A config file as YAML, and what is found wrong with it while it is read. */
+/** A parsed config file and the errors collected while validating it. */
 export type Source = {
 	readonly root: Spot;
-	/** Whether it is YAML at all; if not, its fault is there already. */
+	/** False if parsing failed, in which case the error is already recorded. */
 	readonly isYaml: boolean;
-	/** Rows of the runbook that notes may be on. */
+	/** The valid runbook rule IDs. */
 	readonly rows: readonly string[];
 	readonly fault: (at: number, message: string) => null;
-	/** The line of an offset, from 1. */
+	/** Converts an offset to a 1-based line number. */
 	readonly lineAt: (at: number) => number;
-	/** What an alias stands for; any other node is itself. */
+	/** Resolves a YAML alias. Other nodes are returned unchanged. */
 	readonly resolved: (node: Node | null) => Node | null;
-	/** How many faults there are by now. */
+	/** Returns the number of errors so far. */
 	readonly count: () => number;
-	/** In the order of the file. */
+	/** Returns the errors in file order. */
 	readonly faults: () => readonly ConfigFault[];
 };
 
-/** Aliases that are resolved in one file: enough for people, too few for a file that unfolds without end. */
+/** Guards against exponential alias expansion. */
 const mostAliases = 100;
 
-const tooDeep = 'this is nested too deeply';
+const tooDeep = 'the YAML is nested too deeply';
 
-/** The library's words, as the end of a sentence. */
-const inWords = (message: string): string => message.startsWith('Maximum call stack') ? tooDeep : `this is not YAML: ${message.split('\n', 1)[0]!.replace(/ at line \d.*$/v, '').replace(/[.:]$/v, '')}`;
+const inWords = (message: string): string => message.startsWith('Maximum call stack') ? tooDeep : `invalid YAML: ${message.split('\n', 1)[0]!.replace(/ at line \d.*$/v, '').replace(/[.:]$/v, '')}`;
 
 type Broken = {readonly at: number; readonly message: string};
 
-/** The first alias that stands for nothing, or the first that is too many. */
+/** Finds the first alias that is unresolved or exceeds the limit. */
 const brokenAlias = (document: Document): Broken | null => {
 	let [aliases, broken]: [number, Broken | null] = [0, null];
 	visit(document, {
 		Alias(_key, alias) {
 			aliases++;
 			if (aliases > mostAliases || alias.resolve(document) === undefined) {
-				broken = {at: alias.range?.[0] ?? 0, message: aliases > mostAliases ? `this is one alias more than ${mostAliases}; write it out` : `nothing before this is marked &${alias.source}`};
+				broken = {at: alias.range?.[0] ?? 0, message: aliases > mostAliases ? `too many aliases (the limit is ${mostAliases}); inline this value` : `the anchor &${alias.source} is not defined before this alias`};
 				return visit.BREAK;
 			}
 
@@ -65,7 +64,7 @@ const brokenAlias = (document: Document): Broken | null => {
 	return broken;
 };
 
-/** Whether nothing is written there: a key without a value, a file with comments and separators alone. */
+/** True for a key without a value, and for a file with only comments and separators. */
 export const isSilent = (node: Node | null): boolean => isScalar(node) && node.value === null && (node.source ?? '') === '';
 
 type Parsed = {readonly document: Document | null; readonly broken: Broken | null};
@@ -77,28 +76,30 @@ const parse = (text: string, lineCounter: LineCounter): Parsed => {
 			version: '1.2',
 			schema: 'core',
 			merge: false,
-			// Told by the readers, with the place of the first.
+			// Duplicate keys are reported later, with the line of the first occurrence.
 			uniqueKeys: false,
-			// A silent parser says nothing of a second document.
+			// At the `silent` level, the parser does not report a second document.
 			logLevel: 'error',
 			prettyErrors: false,
 		});
 		const [error] = [...document.errors, ...document.warnings];
 		const broken = error === undefined
 			? brokenAlias(document)
-			: {at: error.pos[0], message: error.code === 'MULTIPLE_DOCS' ? 'a second document begins here; the file is one' : inWords(error.message)};
+			: {at: error.pos[0], message: error.code === 'MULTIPLE_DOCS' ? 'unexpected second YAML document; the config file must contain only one' : inWords(error.message)};
 		return {document: broken === null ? document : null, broken};
 	} catch (error) {
 		return {document: null, broken: {at: 0, message: inWords(error instanceof Error ? error.message : String(error))}};
 	}
 };
 
-/** Opens the text of a config file: YAML 1.2, one document. */
+/** Parses the config file as a single YAML 1.2 document. */
 export const openSource = (text: string, rows: readonly string[]): Source => {
 	const lineCounter = new LineCounter();
 	const {document, broken} = parse(text, lineCounter);
 	const end = Math.max(text.trimEnd().length - 1, 0);
-	/** A place that a person can put a cursor on: never behind the end of a line, where the library finds values that are not there. */
+	/**
+	 * Clamps the position to the line's content, because the parser locates missing values past the end of the line.
+	 */
 	const place = (at: number): {readonly line: number; readonly column: number} => {
 		let offset = Math.min(Math.max(at, 0), end);
 		while (offset > 0 && /[\n\r]/v.test(text[offset]!) && text[offset - 1] !== '\n') {
@@ -132,7 +133,7 @@ export const openSource = (text: string, rows: readonly string[]): Source => {
 	};
 };
 
-/** What kind of thing stands at a place, in words: `a list`, `the number 3`, `nothing`. */
+/** Describes a node's type for error messages, such as `a list` or `the number 3`. */
 export const inWordsOf = (node: Node | null): string => {
 	if (isMap(node)) {
 		return 'a mapping';
@@ -144,8 +145,8 @@ export const inWordsOf = (node: Node | null): string => {
 
 	const value: unknown = isScalar(node) ? node.value : null;
 	if (typeof value === 'number' || typeof value === 'boolean') {
-		return `the ${typeof value === 'boolean' ? 'switch' : 'number'} ${value}`;
+		return `the ${typeof value} ${value}`;
 	}
 
-	return value === null ? 'nothing' : 'text';
+	return value === null ? 'empty' : 'a string';
 };

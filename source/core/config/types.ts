@@ -4,23 +4,21 @@ import {builtInProtection, type Protection} from '../plan/protected.ts';
 import {noPolicies, type ReleasePolicies} from '../policy/types.ts';
 import type {TeamNotes} from '../runbook/team-note.ts';
 
-/** What a person or a team settled in the config file. */
 export type Config = {
-	/** The file as it was named; null where there is none. */
+	/** The path as the user gave it, or null without a config file. */
 	readonly file: string | null;
-	/** Differences of live objects that are none of the team's business. */
+	/** Rules for ignoring drift in live resources. */
 	readonly ignore: IgnoreRules;
-	/** What the team has to say on rows. */
+	/** The team's notes on runbook rules. */
 	readonly runbook: TeamNotes;
-	/** Which contexts and namespaces ask for one more name before anything is done. */
+	/** Contexts and namespaces that require an extra confirmation before any change. */
 	readonly protection: Protection;
-	/** How Helm is run, for all releases and for each: `policyFor` makes one policy of it. */
+	/** Default and per-release Helm settings, combined by `resolvePolicy`. */
 	readonly policies: ReleasePolicies;
-	/** What each release needs: the order in which several are done. */
+	/** Dependencies between releases, which determine the order of group actions. */
 	readonly dependencies: Dependencies;
 };
 
-/** What holds without a config file. */
 export const noConfig: Config = {
 	file: null,
 	ignore: noRules,
@@ -30,5 +28,5 @@ export const noConfig: Config = {
 	dependencies: noDependencies,
 };
 
-/** Something in the file that is wrong, and where: both from 1, the column in UTF-16 units. */
+/** Line and column are 1-based. The column counts UTF-16 code units. */
 export type ConfigFault = {readonly line: number; readonly column: number; readonly message: string};

@@ -2,16 +2,16 @@ import type {WaitStrategy} from './policy.ts';
 import {foundIn, layersOf} from './policy-for.ts';
 import type {PolicyEntry, ReleasePolicies, Written} from './types.ts';
 
-/** A wait for Jobs that is asked for where nothing is waited for. */
+/** A combination of settings that enables waiting for Jobs while the wait strategy is `hookOnly`. */
 export type Clash = {
 	readonly jobs: Written<boolean>;
 	readonly wait: Written<WaitStrategy>;
 	readonly operation: 'rollback' | 'upgrade';
-	/** For whose releases; null for those that no entry fits. */
+	/** The affected `releases` entry, or null for releases that match no entry. */
 	readonly entry: PolicyEntry | null;
 };
 
-/** Where a file asks for Jobs to be waited for without a wait, which both majors drop in silence: each wish once. */
+/** Helm 3 and 4 silently ignore `--wait-for-jobs` without `--wait`. Each conflicting setting is reported once. */
 export const clashes = (policies: ReleasePolicies): readonly Clash[] => {
 	const found = new Map<number, Clash>();
 	for (const entry of [null, ...policies.entries]) {

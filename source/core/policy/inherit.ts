@@ -3,14 +3,14 @@ import type {NamedPolicy} from './types.ts';
 type Named = ReadonlyMap<string, Pick<NamedPolicy, 'inherits'>>;
 
 /**
-The named policies that count where some are chosen, the strongest last, each once: what a policy inherits stands before it, in the order in which it names them.
-
-So a policy always goes before those that it inherits, also where one of them was chosen after it. Names that nobody defined are left out; a policy that inherits itself is taken where it was met first.
-*/
+ * Expands the selected policies with those they inherit, without duplicates, in increasing order of precedence. A
+ * policy always overrides its parents, even if a parent was selected after it. Undefined names are skipped, and cycles
+ * are cut at the first repeat.
+ */
 export const inOrder = (chosen: readonly string[], named: Named): readonly string[] => {
 	const order: string[] = [];
 	const met = new Set<string>();
-	// A stack of our own: a chain of policies may be as long as the file.
+	// Use an explicit stack, because a long inheritance chain could overflow the call stack.
 	const left = chosen.toReversed().map(name => ({name, isDone: false}));
 	for (let next = left.pop(); next !== undefined; next = left.pop()) {
 		const {name, isDone} = next;

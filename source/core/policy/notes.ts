@@ -9,7 +9,7 @@ import {tellSource} from './tell-source.ts';
 import type {ReleasePolicies} from './types.ts';
 import {zeroTimeout} from './zero-timeout.ts';
 
-/** What a policy's notes are made from; the facts of a plan that runs Helm have it all. */
+/** The subset of a plan's facts needed to build its policy notes. */
 export type PolicyFacts = {
 	readonly release: {readonly name: string};
 	readonly cluster: Pick<ClusterIdentity, 'context' | 'namespace'>;
@@ -19,7 +19,7 @@ export type PolicyFacts = {
 	readonly policies: ReleasePolicies;
 };
 
-/** Who manages the release has settings of its own: what the file says is for those that people run Helm on. */
+/** Policies do not apply to releases managed by a tool such as Flux, which has its own Helm settings. */
 const notApplied = (operation: PolicyOperation, {release, cluster, owners, policies}: PolicyFacts): readonly string[] => {
 	if (owners.length === 0 || !settlesAny(operation, {...cluster, name: release.name}, policies)) {
 		return [];
@@ -27,24 +27,23 @@ const notApplied = (operation: PolicyOperation, {release, cluster, owners, polic
 
 	const names = [...new Set(owners.map(({tool}) => ownerNames[tool]))];
 	const marks = owners.map(({mark, where}) => `${mark} in ${where}`);
-	return [`The policy in ${policies.file ?? 'the config file'} does not apply: ${joinAnd(names)} manages this release (${joinAnd(marks)}) and runs Helm with settings of its own. Helm runs here as built in, but for what flags say.`];
+	return [`The policy in ${policies.file ?? 'the config file'} does not apply: ${joinAnd(names)} manages this release (${joinAnd(marks)}) with its own Helm settings. Only built-in defaults and flags are used.`];
 };
 
 const isGiven = ({source}: Setting<unknown>): boolean => source.kind !== 'built-in';
 
-/** Strategies are Helm 4's. Helm 3 has one way to wait, which polls as Helm 4's `legacy`. */
+/** Wait strategies were added in Helm 4. Helm 3 always polls, like Helm 4's `legacy` strategy. */
 const translated = ({wait}: Policy, helm: HelmFound | null): readonly string[] => helm?.major === 3 && isGiven(wait) && wait.value === 'watcher'
-	? [`Helm 3 has no wait strategy watcher (${tellSource(wait.source)}): --wait stands for it, which polls as Helm 4's legacy does.`]
+	? [`Helm 3 does not support the watcher wait strategy (${tellSource(wait.source)}). Using --wait instead, which polls like Helm 4's legacy strategy.`]
 	: [];
 
-/** Both majors take `--wait-for-jobs` without a wait, and wait for no Job. */
 const jobsDropped = ({wait, waitForJobs}: Policy): readonly string[] => waitForJobs.value && waitForJobs.source.kind !== 'flag' && wait.value === 'hookOnly'
-	? [`Jobs are not waited for, although ${tellSource(waitForJobs.source)} says so: ${tellSource(wait.source)} chose hookOnly, and both majors of Helm drop the one without a word where the other is.`]
+	? [`Helm will not wait for Jobs as requested by ${tellSource(waitForJobs.source)}: ${tellSource(wait.source)} sets hookOnly, with which Helm silently ignores --wait-for-jobs.`]
 	: [];
 
 const sentences = (words: string | null): readonly string[] => words === null ? [] : [`${capital(words)}.`];
 
-/** What a person should know of how Helm will be run: what Helm would change without a word, what reads otherwise than it is, and whose settings do not count. */
+/** Warns about settings that do not apply, that Helm silently ignores, or that behave unexpectedly. */
 export const policyNotes = (operation: PolicyOperation, facts: PolicyFacts): readonly string[] => [
 	...notApplied(operation, facts),
 	...sentences(zeroTimeout(facts.policy, facts.helm)),

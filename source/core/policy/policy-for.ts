@@ -15,25 +15,27 @@ import {
 import {inOrder} from './inherit.ts';
 import type {PolicyEntry, PolicyTree, ReleasePolicies, Written} from './types.ts';
 
-/** A release as a policy knows it. */
 export type PolicyRelease = {
-	/** Null where the cluster has no context (inside of a pod): no pattern fits it. */
+	/** Null for in-cluster connections, which match no context pattern. */
 	readonly context: string | null;
 	readonly namespace: string;
 	readonly name: string;
-	/** Whether another tool manages it (Flux, Argo CD, Terraform …), which has settings of its own: the file's do not apply to it then. */
+	/**
+	 * True if a tool such as Flux, Argo CD or Terraform manages the release, in which case config file settings do not
+	 * apply.
+	 */
 	readonly isOwned: boolean;
 };
 
-/** The entry for a release: the first of the file that fits it; null where none does. */
+/** Returns the first `releases` entry that matches, or null. */
 export const entryFor = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && matchesGlob(match.context, context)))
 	&& matchesGlob(match.namespace, namespace)
 	&& matchesGlob(match.name, name)) ?? null;
 
-/** A part of the file that counts for a release, and what it is called. */
+/** One source of settings in the config file: the defaults, a named policy or a `releases` entry. */
 export type Layer = {readonly kind: 'config' | 'policy' | 'entry'; readonly name: string | null; readonly tree: PolicyTree};
 
-/** What counts for the releases of an entry, or for those that none fits, the strongest last. */
+/** Returns the layers in increasing order of precedence. Without an entry, only the defaults apply. */
 export const layersOf = (entry: PolicyEntry | null, {defaults, named}: Pick<ReleasePolicies, 'defaults' | 'named'>): readonly Layer[] => [
 	{kind: 'config', name: null, tree: defaults},
 	...inOrder(entry?.policies ?? [], named).map((name): Layer => ({kind: 'policy', name, tree: named.get(name)!.tree})),
@@ -46,7 +48,7 @@ const has = (operation: PolicyOperation, name: PolicyName): boolean => (settings
 
 type Found<T> = {readonly layer: Layer; readonly written: Written<T>};
 
-/** What the file settles: a section of the operation goes before what is release-wide, and of either kind the strongest layer counts. */
+/** Operation-specific settings override release-wide ones. Within each of the two, the last layer wins. */
 export const foundIn = <Name extends PolicyName>(layers: readonly Layer[], operation: PolicyOperation, name: Name): Found<PolicyValues[Name]> | null => {
 	if (!has(operation, name)) {
 		return null;
@@ -67,10 +69,10 @@ export const foundIn = <Name extends PolicyName>(layers: readonly Layer[], opera
 };
 
 /**
-The policy of one operation on one release: what is built in, the config file's `release`, the named policies of the entry that fits the release in order of inheritance, that entry itself, the operation's sections over what is release-wide, and flags last. Each setting says where it is from.
-
-`policies` are `session.config.policies`. Of a release that another tool manages the file says nothing, and flags still count.
-*/
+ * Resolves the settings for one operation on one release, and records the source of each.
+ * In increasing precedence: built-in defaults, the `release` section, the matching entry's named policies, the entry
+ * itself, operation-specific sections, and flags. The config file is ignored for releases managed by another tool.
+ */
 export const policyFor = (operation: PolicyOperation, release: PolicyRelease, policies: ReleasePolicies, flags: PolicyFlags): Policy => {
 	const layers = release.isOwned ? [] : layersOf(entryFor(release, policies), policies);
 	return mapPolicy(<Name extends PolicyName>(name: Name): Setting<PolicyValues[Name]> => {
@@ -92,13 +94,13 @@ export const policyFor = (operation: PolicyOperation, release: PolicyRelease, po
 	});
 };
 
-/** Whether the file would settle anything of an operation on a release, were it not another tool's. */
+/** Checks whether the config file has settings for this operation and release, regardless of who manages it. */
 export const settlesAny = (operation: PolicyOperation, release: Omit<PolicyRelease, 'isOwned'>, policies: ReleasePolicies): boolean => {
 	const layers = layersOf(entryFor(release, policies), policies);
 	return settingsOf[operation].some(name => foundIn(layers, operation, name) !== null);
 };
 
-/** The policies of all operations on a release, as the file alone says. */
+/** Resolves the policy for every operation, without command-line flags. */
 export const policiesFor = (release: PolicyRelease, policies: ReleasePolicies): Readonly<Record<PolicyOperation, Policy>> => ({
 	rollback: policyFor('rollback', release, policies, {}),
 	uninstall: policyFor('uninstall', release, policies, {}),

@@ -1,31 +1,30 @@
-/** What Helm does to a release, as far as a policy is about it. An upgrade is never run here; its policy shapes the commands that are suggested. */
+/** The Helm operations that a policy can configure. The upgrade policy also shapes suggested commands. */
 export type PolicyOperation = 'rollback' | 'uninstall' | 'upgrade';
 
-/** Helm 4's names for the ways to wait; Helm 3 has one way, which is called `legacy` there, and none. */
+/** Helm 4's wait strategies. Helm 3's `--wait` is equivalent to `legacy`. */
 export const waitStrategies = ['watcher', 'hookOnly', 'legacy'] as const;
 
 export type WaitStrategy = typeof waitStrategies[number];
 
-/** How Helm is run, as far as a person may choose. */
+/** The Helm settings that a user can configure. */
 export type PolicyValues = {
-	/** Seconds, for each wait and each hook, not for the whole. */
+	/** In seconds. Applies to each wait and each hook, not to the whole operation. */
 	readonly timeout: number;
 	readonly wait: WaitStrategy;
 	readonly waitForJobs: boolean;
-	/** Whether the chart's hooks are left out. */
 	readonly noHooks: boolean;
-	/** Records that are kept; 0 keeps all. */
+	/** The number of revisions to keep; 0 keeps all. */
 	readonly historyMax: number;
 	readonly cleanupOnFail: boolean;
-	/** Whether a server-side apply takes fields that others hold. */
+	/** Whether server-side apply takes ownership of fields from other field managers. */
 	readonly forceConflicts: boolean;
-	/** What becomes of an upgrade that failed. */
+	/** What to do when an upgrade fails. */
 	readonly onFailure: 'rollback' | 'keep';
 };
 
 export type PolicyName = keyof PolicyValues;
 
-/** The settings that each operation has; Helm knows no others for it (flag matrix of 3.22.0 and 4.3.1). */
+/** Based on the flags that each command accepts in Helm 3.22.0 and 4.3.1. */
 export const settingsOf = {
 	rollback: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'forceConflicts'],
 	uninstall: ['timeout', 'wait', 'noHooks'],
@@ -33,38 +32,36 @@ export const settingsOf = {
 } as const satisfies Readonly<Record<PolicyOperation, readonly PolicyName[]>>;
 
 /**
-Where a setting is from. Each goes before those above it:
-
-- `built-in`: nobody said anything
-- `config`: the config file's `release`, for all releases
-- `policy`: a named policy of it
-- `entry`: the entry of it that fits the release
-- `flag`: the command line
-
-In the file itself a section of the operation goes before what is release-wide, whichever of them they stand in.
-*/
+ * The source of a setting, in increasing order of precedence:
+ * - `built-in`: the default
+ * - `config`: the config file's `release` section
+ * - `policy`: a named policy
+ * - `entry`: the matching `releases` entry
+ * - `flag`: the command line
+ * Within the config file, an operation-specific setting overrides a release-wide one from any layer.
+ */
 export type PolicySource = {
 	readonly kind: 'built-in' | 'config' | 'policy' | 'entry' | 'flag';
-	/** The name of a policy, the number of an entry from 1, or a flag as it is written; null for the others. */
+	/** The policy name, the 1-based entry number or the flag. Null for other sources. */
 	readonly name: string | null;
-	/** The config file as it was named, the line from 1, and the key with all that it stands in: `release.rollback.timeout`. Null for what is in no file. */
+	/** The file, 1-based line and full key (`release.rollback.timeout`). Null for defaults and flags. */
 	readonly file: string | null;
 	readonly line: number | null;
 	readonly key: string | null;
 };
 
-/** A setting with its source, so that nobody has to guess why it is what it is. */
 export type Setting<T> = {readonly value: T; readonly source: PolicySource};
 
-/** The policy in force for one operation. Settings that the operation does not have are as built in and mean nothing. */
+/** The effective settings for one operation. Settings that it does not support keep their defaults and are unused. */
 export type Policy = {readonly [Name in PolicyName]: Setting<PolicyValues[Name]>};
 
-/** What flags said; what they did not say is left out. */
+/** The settings given on the command line. */
 export type PolicyFlags = Partial<Omit<PolicyValues, 'onFailure'>>;
 
 /**
-What holds for a rollback when nobody says otherwise: Helm's own timeout, written out so that a plan shows it; a wait for what is applied; and the whole history kept, since `helm rollback` prunes to ten by default, the target of the next rollback included (seen on 3.22.0 and 4.3.1).
-*/
+ * The timeout is Helm's default, made explicit so that plans show it. All history is kept because `helm rollback`
+ * prunes to ten revisions by default, which can delete the next rollback target (verified on 3.22.0 and 4.3.1).
+ */
 export const builtIn: PolicyValues = {
 	timeout: 300,
 	wait: 'watcher',
@@ -76,14 +73,17 @@ export const builtIn: PolicyValues = {
 	onFailure: 'keep',
 };
 
-/** What holds for each operation. An uninstall does not wait: when a wait for deletion runs out Helm forgets its record all the same, and the objects stay (seen on both majors). */
+/**
+ * Uninstall does not wait by default: if the wait times out, Helm still deletes the release records and leaves the
+ * resources behind (verified on Helm 3 and 4).
+ */
 export const builtInOf: Readonly<Record<PolicyOperation, PolicyValues>> = {
 	rollback: builtIn,
 	uninstall: {...builtIn, wait: 'hookOnly'},
 	upgrade: builtIn,
 };
 
-/** Each setting's flag, as Helm and we write it. */
+/** The flags have the same names in Helm and in this tool. */
 export const flagNames: Readonly<Record<Exclude<PolicyName, 'onFailure'>, string>> = {
 	timeout: '--timeout',
 	wait: '--wait',
@@ -94,7 +94,6 @@ export const flagNames: Readonly<Record<Exclude<PolicyName, 'onFailure'>, string
 	forceConflicts: '--force-conflicts',
 };
 
-/** Makes a policy of one function that says what each setting is. */
 export const mapPolicy = (setting: <Name extends PolicyName>(name: Name) => Setting<PolicyValues[Name]>): Policy => ({
 	timeout: setting('timeout'),
 	wait: setting('wait'),
@@ -106,7 +105,6 @@ export const mapPolicy = (setting: <Name extends PolicyName>(name: Name) => Sett
 	onFailure: setting('onFailure'),
 });
 
-/** The values alone. */
 export const policyValues = (policy: Policy): PolicyValues => ({
 	timeout: policy.timeout.value,
 	wait: policy.wait.value,
@@ -118,5 +116,5 @@ export const policyValues = (policy: Policy): PolicyValues => ({
 	onFailure: policy.onFailure.value,
 });
 
-/** The flags that a policy was made from, so that the same plan can be made again. */
+/** Extracts the settings that came from flags, so that the same plan can be rebuilt. */
 export const flagsOf = (policy: Policy): PolicyFlags => Object.fromEntries(Object.entries(policy).filter(([, {source}]) => source.kind === 'flag').map(([name, {value}]) => [name, value]));

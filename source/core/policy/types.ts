@@ -1,21 +1,24 @@
 import type {Glob} from '../text/glob.ts';
 import type {PolicyName, PolicyValues} from './policy.ts';
 
-/** A value as the config file has it, and where. */
+/** A value from the config file, with its location. */
 export type Written<T> = {
 	readonly value: T;
-	/** From 1. */
+	/** The 1-based line number. */
 	readonly line: number;
-	/** Offset in the file's text, for faults. */
+	/** The offset in the file, for error messages. */
 	readonly at: number;
-	/** The key with all that it stands in: `policies.careful.wait.jobs`. */
+	/** The full key, such as `policies.careful.wait.jobs`. */
 	readonly key: string;
 };
 
-/** What one section settles; null for what it leaves out, which is another thing than zero or `false`. To take fields from others is decided plan by plan: no file can say it. */
+/**
+ * Null means unset, which differs from 0 or `false`. `forceConflicts` is always null, because it must be chosen for
+ * each plan.
+ */
 export type PolicySection = {readonly [Name in PolicyName]: Written<PolicyValues[Name]> | null};
 
-/** A `release` tree: what is release-wide, and what is for one operation alone. */
+/** Release-wide settings (`wide`) and the overrides for each operation. */
 export type PolicyTree = {
 	readonly wide: PolicySection;
 	readonly rollback: PolicySection;
@@ -23,40 +26,41 @@ export type PolicyTree = {
 	readonly upgrade: PolicySection;
 };
 
-/** A policy with a name, which others inherit and entries choose. */
+/** A reusable policy that other policies can inherit and `releases` entries can select. */
 export type NamedPolicy = {
 	readonly name: string;
-	/** Those that count before it, in this order. */
+	/** Parent policies, in increasing order of precedence. */
 	readonly inherits: readonly string[];
 	readonly tree: PolicyTree;
 };
 
-/** Which releases an entry is for; null fits any. */
+/** Selects the releases that an entry applies to. Null matches anything. */
 export type PolicyMatch = {readonly context: Glob | null; readonly namespace: Glob | null; readonly name: Glob | null};
 
-/** What is settled for the releases that an entry fits. */
+/** One entry of the config file's `releases` list. */
 export type PolicyEntry = {
-	/** Its place in the file, from 1. */
+	/** The 1-based position in the list. */
 	readonly number: number;
-	/** Where it begins, from 1. */
+	/** The 1-based line where the entry starts. */
 	readonly line: number;
 	readonly match: PolicyMatch;
-	/** The named policies that it chooses, a later one going before an earlier one. */
+	/** The selected named policies. Later ones override earlier ones. */
 	readonly policies: readonly string[];
 	readonly tree: PolicyTree;
 };
 
-/** All that a config file says of how Helm is run. Without faults: every name is known, and none inherits itself. */
+/**
+ * All Helm settings in a config file, after validation: every referenced policy exists and inheritance has no cycles.
+ */
 export type ReleasePolicies = {
-	/** As it was named; null where there is none. */
+	/** The path as the user gave it, or null without a config file. */
 	readonly file: string | null;
 	readonly defaults: PolicyTree;
 	readonly named: ReadonlyMap<string, NamedPolicy>;
-	/** In the order of the file: the first that fits a release is the one that counts. */
+	/** In file order. The first entry that matches a release wins. */
 	readonly entries: readonly PolicyEntry[];
 };
 
-/** A section that settles nothing. */
 export const noSection: PolicySection = {
 	timeout: null,
 	wait: null,
@@ -72,7 +76,6 @@ export const noTree: PolicyTree = {
 	wide: noSection, rollback: noSection, uninstall: noSection, upgrade: noSection,
 };
 
-/** What holds without a config file. */
 export const noPolicies: ReleasePolicies = {
 	file: null,
 	defaults: noTree,

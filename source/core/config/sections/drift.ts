@@ -24,14 +24,13 @@ const rule: Reader<Omit<IgnoreRule, 'number'>> = (spot, source) => {
 
 	const paths = found.paths ?? [];
 	if (paths.length === 0 && source.count() === before) {
-		return source.fault(spot.at, `${spot.name} names no field: give it paths, a list of JSON Pointers such as /spec/replicas ("" is the whole object)`);
+		return source.fault(spot.at, `${spot.name} has no paths: add a list of JSON Pointers such as /spec/replicas ("" matches the whole resource)`);
 	}
 
 	const reason = found.reason?.trim() ?? '';
 	return {line: source.lineAt(spot.at), target: found.target ?? anything, paths, reason: reason === '' ? null : reason};
 };
 
-/** Reads `drift`: rules for differences that are none of the team's business. */
 export const readDrift: Reader<readonly IgnoreRule[]> = (spot, source) => {
 	const found = readShape(spot, source, 'drift', {ignore: listOf(rule)});
 	return (found?.ignore ?? []).map((one, index) => ({...one, number: index + 1}));

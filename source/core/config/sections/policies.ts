@@ -14,20 +14,21 @@ import {listOf, readEntries, readLine, readShape, type Reader} from '../read.ts'
 import type {Source, Spot} from '../source.ts';
 import {treeOf, treeReaders} from './release.ts';
 
-/** A name of a policy where it is used, and where that is. */
 type Used = {readonly name: string; readonly spot: Spot};
 
-/** What `policies` holds, with the names that policies inherit: they may be those of policies that are read later. `keys` are all names that stand there, those of policies with faults too. */
+/**
+ * `inherited` is validated afterward, because a policy can inherit one defined later. `keys` includes the names of
+ * invalid policies.
+ */
 export type ReadPolicies = {
 	readonly named: ReadonlyMap<string, NamedPolicy>;
 	readonly keys: ReadonlySet<string>;
 	readonly inherited: ReadonlyMap<string, readonly Used[]>;
 };
 
-/** What `releases` holds, with the names that its entries choose. */
+/** `chosen` lists the policies that the entries refer to. */
 export type ReadReleases = {readonly entries: readonly PolicyEntry[]; readonly chosen: readonly Used[]};
 
-/** A file without `policies`, and one without `releases`. */
 export const nonePolicies: ReadPolicies = {named: new Map(), keys: new Set(), inherited: new Map()};
 export const noneReleases: ReadReleases = {entries: [], chosen: []};
 
@@ -35,7 +36,6 @@ const policyName = /^[0-9A-Za-z][\w\-]{0,62}$/v;
 
 const settles = ({wide, rollback, uninstall, upgrade}: PolicyTree): boolean => [wide, rollback, uninstall, upgrade].some(section => Object.values(section).some(written => written !== null));
 
-/** Reads a list of names of policies, each once. */
 const names: Reader<readonly Used[]> = (spot, source) => {
 	const found = listOf<Used>((item, own) => {
 		const name = readLine(item, own);
@@ -46,7 +46,7 @@ const names: Reader<readonly Used[]> = (spot, source) => {
 		const isSecond = met.has(name);
 		met.add(name);
 		if (isSecond) {
-			source.fault(at, `${place} is ${JSON.stringify(name)} a second time`);
+			source.fault(at, `${place} is a duplicate of ${JSON.stringify(name)}`);
 		}
 
 		return !isSecond;
@@ -64,17 +64,16 @@ const policyOf = (name: string): Reader<Policy> => (spot, source) => {
 
 	const [tree, used] = [treeOf(found), found.inherits ?? []];
 	return used.length === 0 && !settles(tree) && source.count() === before
-		? source.fault(spot.at, `${spot.name} settles nothing: give it settings, or policies that it inherits`)
+		? source.fault(spot.at, `${spot.name} is empty: add settings, or list other policies under inherits`)
 		: {policy: {name, inherits: used.map(one => one.name), tree}, used};
 };
 
-/** Reads `policies`: settings with a name, which others inherit and releases choose. */
 export const readPolicies: Reader<ReadPolicies> = (spot, source) => {
 	const found: Policy[] = [];
 	const entries = readEntries(spot, source) ?? [];
 	for (const {key, keyAt, value} of entries) {
 		if (!policyName.test(key)) {
-			source.fault(keyAt, `${spot.name} has the key ${JSON.stringify(key)}; a policy's name is made of letters, digits, - and _`);
+			source.fault(keyAt, `${spot.name} has the key ${JSON.stringify(key)}; policy names may only contain letters, digits, - and _`);
 			continue;
 		}
 
@@ -97,7 +96,7 @@ const match: Reader<PolicyMatch> = (spot, source) => {
 	const before = source.count();
 	const found = readShape(spot, source, 'releases[].match', {context: filledPattern('context'), namespace: filledPattern('namespace'), name: filledPattern('name')});
 	return found !== null && Object.values(found).every(pattern => pattern === null) && source.count() === before
-		? source.fault(spot.at, `${spot.name} says nothing: name a context, a namespace or a name; what is for every release belongs into release`)
+		? source.fault(spot.at, `${spot.name} is empty: set context, namespace or name; put settings for all releases under release`)
 		: found;
 };
 
@@ -113,11 +112,11 @@ const entry: Reader<Entry> = (spot, source) => {
 	const [tree, used] = [treeOf(found), found.policies ?? []];
 	const isSound = source.count() === before;
 	if (isSound && found.match === null) {
-		source.fault(spot.at, `${spot.name} does not say for which releases: give it match, with a context, a namespace or a name`);
+		source.fault(spot.at, `${spot.name} has no match: add one with a context, namespace or name`);
 	}
 
 	if (isSound && used.length === 0 && !settles(tree)) {
-		source.fault(spot.at, `${spot.name} settles nothing: give it policies or settings`);
+		source.fault(spot.at, `${spot.name} has no effect: add policies or settings`);
 	}
 
 	return {
@@ -128,19 +127,25 @@ const entry: Reader<Entry> = (spot, source) => {
 	};
 };
 
-/** A pattern that every name fits. A cluster may have no context, which no pattern fits. */
+/**
+ * Returns null for a pattern that matches everything. `*` does not for contexts, since a connection may have no
+ * context.
+ */
 const partOf = (part: keyof PolicyMatch, pattern: PolicyMatch[keyof PolicyMatch]): string | null => pattern === null || (part !== 'context' && /^\*+$/v.test(pattern.text)) ? null : pattern.text;
 
 const keyOf = (parts: ReadonlyArray<string | null>): string => JSON.stringify(parts);
 
-/** What an earlier match has to be like to fit every release that this one fits, as far as that can be told at a glance: in each part the same, or everything. */
+/**
+ * Lists the keys of matches that would shadow this one, where each field is either identical or matches everything.
+ * Other overlapping globs are not detected.
+ */
 const hidingKeys = ({context, namespace, name}: PolicyMatch): readonly string[] => {
 	const own = {context: partOf('context', context), namespace: partOf('namespace', namespace), name: partOf('name', name)};
 	const contexts = own.context === null ? [null] : [own.context, '*', null];
 	return contexts.flatMap(one => [own.namespace, null].flatMap(two => [own.name, null].map(three => keyOf([one, two, three]))));
 };
 
-/** Reads `releases`: settings for the releases that a pattern fits, the first that fits counting. */
+/** Reads the `releases` section, in which the first matching entry wins. */
 export const readReleases: Reader<ReadReleases> = (spot, source) => {
 	const found = listOf<Entry & {readonly spot: Spot}>((item, own) => {
 		const read = entry(item, own);
@@ -151,7 +156,7 @@ export const readReleases: Reader<ReadReleases> = (spot, source) => {
 	for (const {entry: {match: patterns, line}, spot: place} of found) {
 		const hiding = hidingKeys(patterns).map(key => before.get(key)).find(other => other !== undefined);
 		if (hiding !== undefined && isSound) {
-			source.fault(place.at, `${place.name} never counts: ${hiding.spot.name} in line ${hiding.line} fits every release that it fits, and the first that fits counts`);
+			source.fault(place.at, `${place.name} never applies: ${hiding.spot.name} on line ${hiding.line} matches all of its releases, and the first match wins`);
 		}
 
 		const own = keyOf([partOf('context', patterns.context), partOf('namespace', patterns.namespace), partOf('name', patterns.name)]);
@@ -163,11 +168,11 @@ export const readReleases: Reader<ReadReleases> = (spot, source) => {
 
 const unknownName = ({name, spot}: Used, known: readonly string[], source: Source): void => {
 	const meant = source.count() < mostTold ? suggest(name, known) : null;
-	const hint = meant === null ? (known.length === 0 ? 'Define it in policies' : `Those that there are: ${known.slice(0, 10).join(', ')}`) : `Did you mean ${meant}?`;
-	source.fault(spot.at, `${spot.name} is ${JSON.stringify(name)}, and there is no such policy. ${hint}`);
+	const hint = meant === null ? (known.length === 0 ? 'Define it under policies' : `Available policies: ${known.slice(0, 10).join(', ')}`) : `Did you mean ${meant}?`;
+	source.fault(spot.at, `${spot.name} refers to the unknown policy ${JSON.stringify(name)}. ${hint}`);
 };
 
-/** Tells what stands against the policies of a file as a whole: names that nobody defined, and policies that inherit themselves. */
+/** Reports undefined policies and inheritance cycles. */
 export const checkNames = ({named, keys, inherited}: ReadPolicies, {chosen}: ReadReleases, source: Source): void => {
 	const known = [...keys];
 	for (const used of [...inherited.values().toArray().flat(), ...chosen]) {
@@ -179,13 +184,13 @@ export const checkNames = ({named, keys, inherited}: ReadPolicies, {chosen}: Rea
 	for (const circle of circles(new Map(named.entries().map(([name, {inherits}]) => [name, inherits])))) {
 		const [heir, parent] = circle.slice(-2) as [string, string];
 		const {at} = inherited.get(heir)!.find(({name}) => name === parent)!.spot;
-		source.fault(at, `policies inherit in a circle: ${circleInWords(circle, 'inherits')}`);
+		source.fault(at, `policy inheritance cycle: ${circleInWords(circle, 'inherits')}`);
 	}
 };
 
-/** Tells where a release would be asked to wait for Jobs and not to wait. */
+/** Reports settings that enable waiting for Jobs while waiting is disabled. */
 export const checkWaits = (policies: ReleasePolicies, source: Source): void => {
 	for (const {jobs, wait, operation, entry: fitting} of clashes(policies)) {
-		source.fault(jobs.at, `${jobs.key} needs the wait strategy watcher or legacy, and for ${operation === 'upgrade' ? 'an upgrade' : 'a rollback'}${fitting === null ? '' : ` of a release of releases[${fitting.number - 1}]`} ${wait.key} in line ${wait.line} says hookOnly`);
+		source.fault(jobs.at, `${jobs.key} requires the wait strategy watcher or legacy, but ${wait.key} on line ${wait.line} sets hookOnly for ${operation === 'upgrade' ? 'upgrades' : 'rollbacks'}${fitting === null ? '' : ` matching releases[${fitting.number - 1}]`}`);
 	}
 };

@@ -14,7 +14,7 @@ const except: Reader<NamePatterns> = (spot, source) => {
 	return found === null ? null : named(found);
 };
 
-/** Reads `protected`: contexts and namespaces that are protected beside those that look like production, and those that are not although they do. */
+/** Reads additional protected contexts and namespaces, and exceptions to the built-in production name patterns. */
 export const readProtected: Reader<Protection> = (spot, source) => {
 	const found = readShape(spot, source, 'protected', {contexts: patterns, namespaces: patterns, except});
 	return found === null ? null : {also: named(found), except: found.except ?? named({contexts: null, namespaces: null})};

@@ -3,7 +3,7 @@ import {noSection, type PolicySection, type PolicyTree, type Written} from '../.
 import {readChoice, readCount, readDuration, readSwitch} from '../read-values.ts';
 import {readShape, type Reader} from '../read.ts';
 
-/** A value with its place, so that a plan can say where it is from. */
+/** Records the location of a value so that a plan can show where it was set. */
 const written = <T>(read: Reader<T>): Reader<Written<T>> => (spot, source) => {
 	const value = read(spot, source);
 	return value === null ? null : {value, line: source.lineAt(spot.at), at: spot.at, key: spot.name};
@@ -66,14 +66,13 @@ const uninstall: Reader<PolicySection> = (spot, source) => sectionOf(readShape(s
 
 const upgrade: Reader<PolicySection> = (spot, source) => sectionOf(readShape(spot, source, 'release.upgrade', {...section, on_failure: onFailure, cleanup_on_failure: cleanup}));
 
-/** The readers of the keys that every `release` tree has. */
+/** Shared by the `release` section, named policies and `releases` entries. */
 export const treeReaders = {
 	...section, rollback, uninstall, upgrade,
 } as const;
 
 type FoundTree = Found & {readonly rollback: PolicySection | null; readonly uninstall: PolicySection | null; readonly upgrade: PolicySection | null};
 
-/** The tree of what its readers found. */
 export const treeOf = (found: FoundTree): PolicyTree => ({
 	wide: sectionOf(found),
 	rollback: found.rollback ?? noSection,
@@ -81,7 +80,7 @@ export const treeOf = (found: FoundTree): PolicyTree => ({
 	upgrade: found.upgrade ?? noSection,
 });
 
-/** Reads `release`: what holds for every release that nothing else is settled for. */
+/** Reads the `release` section, which sets the defaults for all releases. */
 export const readRelease: Reader<PolicyTree> = (spot, source) => {
 	const found = readShape(spot, source, 'release', treeReaders);
 	return found === null ? null : treeOf(found);

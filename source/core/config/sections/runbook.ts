@@ -12,16 +12,16 @@ const teamNote: Reader<TeamNote> = (spot, source) => {
 	const {note} = found;
 	const [links, commands] = [found.links ?? [], found.commands ?? []];
 	const isSilent = note === null && links.length === 0 && commands.length === 0;
-	return isSilent && source.count() === before ? source.fault(spot.at, `${spot.name} says nothing: give it a note, links or commands`) : {note, links, commands};
+	return isSilent && source.count() === before ? source.fault(spot.at, `${spot.name} is empty: add a note, links or commands`) : {note, links, commands};
 };
 
-/** Reads `runbook`: what a team has to say on rows, by their identifiers. */
+/** Reads the team's notes, keyed by runbook rule ID. */
 export const readRunbook: Reader<TeamNotes> = (spot, source) => {
 	const notes = new Map<string, TeamNote>();
 	for (const {key, keyAt, value} of readEntries(spot, source) ?? []) {
 		if (!source.rows.includes(key)) {
 			const meant = suggest(key, source.rows);
-			source.fault(keyAt, `the runbook has no row ${JSON.stringify(key)}. ${meant === null ? '`helm-triage runbook` lists them' : `Did you mean ${meant}?`}`);
+			source.fault(keyAt, `unknown runbook rule ${JSON.stringify(key)}. ${meant === null ? 'Run `helm-triage runbook` to list the rules' : `Did you mean ${meant}?`}`);
 			continue;
 		}
 
