@@ -3,7 +3,6 @@ import {builtIn, type PolicyValues} from '../policy/policy.ts';
 import type {HelmFound} from '../helm/found.ts';
 import {isReleaseName} from './valid-name.ts';
 
-/** Whether a text holds a character that no line of a shell should. */
 export const hasControl = (text: string): boolean => /\p{Control}/v.test(text);
 
 const plain = /^[\w%+,\-.\/:@]+$/v;
@@ -11,51 +10,50 @@ const plain = /^[\w%+,\-.\/:@]+$/v;
 const quote = (text: string): string => plain.test(text) ? text : `'${text.replaceAll('\'', String.raw`'\''`)}'`;
 
 /**
-Writes an argument list as one line that a POSIX shell reads back as the same list.
-
-Of `--name=value` only the value is quoted, and only where it must be. Names are checked before a command is made, so a line break in one is a bug.
-*/
+ * Formats arguments as one POSIX shell line, quoting only where needed. In `--name=value`, only the value is quoted.
+ * Throws on control characters, because callers must validate names first.
+ */
 export const quoteCommand = (command: readonly string[]): string => command.map(argument => {
 	if (hasControl(argument)) {
-		throw new TypeError('A command cannot hold a control character');
+		throw new TypeError('A command cannot contain control characters');
 	}
 
 	const value = /^(?<name>--[a-z][\-a-z]*=)(?<value>.*)$/v.exec(argument)?.groups;
 	return value === undefined ? quote(argument) : value['name']! + (value['value'] === '' ? '' : quote(value['value']!));
 }).join(' ');
 
-/** What every command needs to reach one release in one cluster. */
+/** The release and cluster that a Helm command operates on. */
 export type CommandTarget = {
-	/** Null where no Helm was found; the command then names `helm` and takes the form that all majors read. */
+	/** Null if Helm was not found. The command then uses `helm` with flags that both Helm 3 and 4 accept. */
 	readonly helm: HelmFound | null;
 	readonly release: string;
 	readonly namespace: string;
-	/** Null where the cluster has no context (inside of a pod). */
+	/** Null for in-cluster connections. */
 	readonly context: string | null;
-	/** Helm's global flags that choose the cluster; context and namespace among them are named once only. */
+	/** Helm's global connection flags. Context and namespace flags are dropped in favor of the fields above. */
 	readonly flags: readonly string[];
 };
 
 const isNamespace = (name: string): boolean => name.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(name);
 
 /**
-Why no command can be made with these names; null when one can.
-
-Names come from a cluster or a file. Helm's own expression for releases and Kubernetes' for namespaces let nothing through that a shell or a flag parser could read otherwise; a context's name is free, but must fit one line.
-*/
+ * Returns the reason these names cannot be used in a command, or null if they are valid.
+ * Names from a cluster or file are untrusted. Valid release and namespace names contain nothing that a shell or flag
+ * parser could misread. A context name can be any single line.
+ */
 export const whyNoCommand = ({release, namespace, context}: Pick<CommandTarget, 'release' | 'namespace' | 'context'>): string | null => {
 	if (!isReleaseName(release)) {
-		return 'Helm does not take this name for a release';
+		return 'the release name is not valid for Helm';
 	}
 
 	if (!isNamespace(namespace)) {
-		return 'this is no name of a namespace';
+		return 'the namespace name is invalid';
 	}
 
-	return context !== null && (context === '' || hasControl(context)) ? 'the context\'s name cannot stand in a command' : null;
+	return context !== null && (context === '' || hasControl(context)) ? 'the context name is empty or contains control characters' : null;
 };
 
-/** Program, verb and place of a command; values in `--name=value` form, so that nothing found in a cluster can become a flag. */
+/** Uses the `--name=value` form so that a value read from the cluster can never be parsed as a flag. */
 const begin = ({helm, release, namespace, context, flags}: CommandTarget, verb: string, argument: readonly string[]): string[] => [
 	helm?.path ?? 'helm',
 	verb,
@@ -66,29 +64,29 @@ const begin = ({helm, release, namespace, context, flags}: CommandTarget, verb: 
 	...flags.filter(flag => !flag.startsWith('--kube-context=') && !flag.startsWith('--namespace=')),
 ];
 
-/** It holds for each wait and each hook, not for the whole. */
 export const timeoutFlag = ({timeout}: Pick<PolicyValues, 'timeout'>): string => `--timeout=${goDuration(timeout)}`;
 
 /**
-Helm 4 knows strategies; Helm 3 refuses their names and waits in one way, or not at all. Both take the bare flag for a wait (tried on 3.22.0 and 4.3.1), so it stands where no Helm was found. Not to wait beyond the hooks is the default of both.
-*/
+ * Only Helm 4 accepts a strategy name. Both versions accept a bare `--wait`, so it is used if Helm was not found
+ * (verified on 3.22.0 and 4.3.1). Both wait only for hooks by default.
+ */
 export const waitFlags = (helm: HelmFound | null, {wait, waitForJobs}: Pick<PolicyValues, 'wait' | 'waitForJobs'>): readonly string[] => [
 	...wait === 'hookOnly' ? [] : [(helm?.major ?? 0) >= 4 ? `--wait=${wait}` : '--wait'],
 	...waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : [],
 ];
 
-/** What a rollback's command is made of. */
 export type RollbackCommand = CommandTarget & {
 	readonly to: number;
-	/** Left out: what is built in. */
+	/** Defaults to the built-in settings. */
 	readonly policy?: PolicyValues;
 };
 
 /**
-The exact argument list of a rollback, program first, with flags right for the Helm found.
-
-It pins context and namespace, waits for what it applies, and keeps every revision unless told otherwise: `helm rollback` prunes to ten by default, the target of the next rollback included (seen on 3.22.0 and 4.3.1). The revision is always named: without one Helm takes the one before the last, whatever that is.
-*/
+ * Builds the `helm rollback` arguments for the detected Helm version, starting with the executable.
+ * `--history-max` is always set because Helm prunes to ten revisions by default, which can delete the next rollback
+ * target (verified on 3.22.0 and 4.3.1). The revision is always explicit because Helm otherwise picks the previous one,
+ * whatever its status.
+ */
 export const rollbackCommand = ({policy = builtIn, ...target}: RollbackCommand): string[] => [
 	...begin(target, 'rollback', [String(target.to)]),
 	`--history-max=${policy.historyMax}`,
@@ -99,14 +97,15 @@ export const rollbackCommand = ({policy = builtIn, ...target}: RollbackCommand):
 	...policy.forceConflicts ? ['--force-conflicts'] : [],
 ];
 
-/** What an uninstall's command is made of. */
 export type UninstallCommand = CommandTarget & {
 	readonly policy: Pick<PolicyValues, 'timeout' | 'wait' | 'noHooks'>;
-	/** Whether the records stay. */
 	readonly keepHistory: boolean;
 };
 
-/** The exact argument list of an uninstall. As built in it does not wait: Helm forgets its record when a wait for deletion runs out, and the objects stay (seen on both majors). */
+/**
+ * Does not wait by default: if the wait times out, Helm deletes the release records and leaves the resources behind
+ * (verified on Helm 3 and 4).
+ */
 export const uninstallCommand = ({policy, keepHistory, ...target}: UninstallCommand): string[] => [
 	...begin(target, 'uninstall', []),
 	...policy.noHooks ? ['--no-hooks'] : [],
@@ -115,27 +114,23 @@ export const uninstallCommand = ({policy, keepHistory, ...target}: UninstallComm
 	timeoutFlag(policy),
 ];
 
-/** What a command of our own needs to reach a release in the same place. */
+/** The release that a suggested `helm-triage` command operates on. */
 export type OwnCommand = Pick<CommandTarget, 'release' | 'namespace'> & {
-	/** Flags that choose the place, beside the namespace. */
+	/** Flags that select the cluster or input files, excluding the namespace. */
 	readonly ownFlags: readonly string[];
 };
 
-/** Why no command of our own can be made with these names; null when one can. */
+/** Returns the reason these names cannot be used in a `helm-triage` command, or null if they are valid. */
 export const whyNoOwnCommand = ({release, namespace, ownFlags}: OwnCommand): string | null => whyNoCommand({release, namespace, context: null})
-	?? (ownFlags.some(flag => hasControl(flag)) ? 'the name of the place cannot stand in a command' : null);
+	?? (ownFlags.some(flag => hasControl(flag)) ? 'a connection flag contains control characters' : null);
 
-/** The exact argument list that writes the user's values of a revision into a file that only the person can read. */
+/** Builds the command that saves a revision's user-supplied values to a file that only the user can read. */
 export const recoverCommand = ({release, namespace, revision, ownFlags}: OwnCommand & {readonly revision: number}): string[] => ['helm-triage', 'show', `${release}@${revision}`, 'values', `--recover=values-${revision}.yaml`, ...ownFlags, `--namespace=${namespace}`];
 
-/** The exact argument list that ends a lock in a way that writes records alone; it shows its plan and asks before it does. */
 export const unlockCommand = ({release, namespace, way, ownFlags}: OwnCommand & {readonly way: string}): string[] => ['helm-triage', 'unlock', release, `--to=${way}`, ...ownFlags, `--namespace=${namespace}`];
 
-/** The exact argument list that repairs one thing in a release's records; `more` are flags that say which. It shows its plan and asks before it does. */
 export const repairCommand = ({release, namespace, fix, more, ownFlags}: OwnCommand & {readonly fix: string; readonly more: readonly string[]}): string[] => ['helm-triage', 'repair', release, `--fix=${fix}`, ...more, ...ownFlags, `--namespace=${namespace}`];
 
-/** The exact argument list that takes a release away, or brings one back whose uninstall did not end; `more` are flags that say how. It shows its plan and asks before it does. */
 export const takeAwayCommand = ({release, namespace, more, ownFlags}: OwnCommand & {readonly more: readonly string[]}): string[] => ['helm-triage', 'uninstall', release, ...more, ...ownFlags, `--namespace=${namespace}`];
 
-/** The exact argument list that puts Helm's marks on live objects, or with `--let-go` takes them off; `more` are objects by address, and flags. It shows its plan and asks before it does. */
 export const adoptCommand = ({release, namespace, more, ownFlags}: OwnCommand & {readonly more: readonly string[]}): string[] => ['helm-triage', 'adopt', release, ...more, ...ownFlags, `--namespace=${namespace}`];

@@ -1,13 +1,13 @@
-/** The kinds of repair, as `repair --fix CODE` names them. Closed: scripts use them. */
+/** The values accepted by `repair --fix CODE`. Scripts rely on them. */
 export const fixCodes = [
-	'labels', // Label against body
-	'deployed', // Several revisions deployed
-	'apis', // Kinds in a stored manifest that the API server serves no more
-	'keep', // The policy to keep an object, put into the stored manifest
-	'aside', // A broken or copied record, taken away
-	'hook-jobs', // Jobs that hooks left behind
-	'finalizer', // A finalizer on an object that is being deleted
-	'prune', // Old revisions, by count
+	'labels', // Reconcile a record's labels and body
+	'deployed', // Resolve multiple deployed revisions
+	'apis', // Map API versions that the cluster no longer serves in a stored manifest
+	'keep', // Add the keep resource policy to the stored manifest
+	'aside', // Back up and delete a corrupted or copied record
+	'hook-jobs', // Delete leftover hook Jobs
+	'finalizer', // Remove a finalizer from a terminating resource
+	'prune', // Delete old revisions
 ] as const;
 
 export type FixCode = typeof fixCodes[number];

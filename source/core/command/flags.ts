@@ -1,43 +1,42 @@
 import {fail, ok, type Result} from '../problem/problem.ts';
 
 /**
-One flag as data: the parser, the usage text and the readme's table are made from it.
-
-`kind` decides how its value is read: `text` as it stands; `choice` one of `choices`; `duration` as Go writes it (`15m`, `1h30m`), in seconds; `size` as `64MiB`, in bytes; `list` may be given more than once; `yes` takes no value but may be written `=false`.
-*/
+ * A flag definition, used by the parser, the help text and the documentation.
+ * `kind` selects how the value is parsed: `text` as is, `choice` from `choices`, `duration` (`1h30m`) into seconds,
+ * `size` (`64MiB`) into bytes. `list` is repeatable, and `yes` is a boolean that also accepts `=false`.
+ */
 export type Flag = {
-	/** As it is written, without dashes: `all-namespaces`. */
+	/** The long name without leading dashes, such as `all-namespaces`. */
 	readonly name: string;
-	/** One letter; null without one. */
+	/** The one-letter alias, if any. */
 	readonly short: string | null;
 	readonly kind: 'yes' | 'text' | 'choice' | 'duration' | 'size' | 'list';
-	/** What stands for the value in the usage text, as `PATH`; null for `yes`. */
+	/** The placeholder in help text, such as `PATH`. Null for boolean flags. */
 	readonly value: string | null;
 	readonly choices: readonly string[];
-	/** The value of the flag without one, for a flag whose value may be left out: it is then given by `=` alone, so that the next word is none. Null for a flag that has one or none. */
+	/** The value implied when an optional value is omitted, otherwise null. Such a flag takes a value only with `=`. */
 	readonly bare: string | null;
 	readonly summary: string;
 };
 
-/** What was given on the command line. Asking for a flag that the command does not declare is a bug and throws. */
+/** Parsed command-line flags. The accessors throw for a flag that the command does not declare. */
 export type FlagValues = {
-	/** True where the flag was given and not switched off by `=false`. */
+	/** Returns true if a boolean flag was passed without `=false`. */
 	readonly yes: (name: string) => boolean;
-	/** Of `text` and `choice`; null where it was not given. The last one counts. */
+	/** Returns the last value of a `text` or `choice` flag, or null if it was not passed. */
 	readonly text: (name: string) => string | null;
-	/** Seconds of a `duration`, bytes of a `size`; null where it was not given. */
+	/** Returns a `duration` in seconds or a `size` in bytes, or null if it was not passed. */
 	readonly number: (name: string) => number | null;
 	readonly list: (name: string) => readonly string[];
-	/** Whether it was given at all, be it as `=false`. */
+	/** Returns true if the flag was passed, even as `=false`. */
 	readonly given: (name: string) => boolean;
 };
 
-/** Makes a flag without a value, to keep tables of flags readable. */
 export const yes = (name: string, summary: string, short: string | null = null): Flag => ({
 	name, short, kind: 'yes', value: null, choices: [], bare: null, summary,
 });
 
-/** Makes a flag with a value. `shape` is how it is written in the usage text, with what stands for the value: `namespace NAME`. */
+/** `usage` is the flag name followed by its placeholder, such as `namespace NAME`. */
 export const valued = (shape: `${string} ${string}`, kind: 'text' | 'duration' | 'size' | 'list', summary: string, short: string | null = null): Flag => {
 	const [name, value] = shape.split(' ') as [string, string];
 	return {
@@ -45,15 +44,14 @@ export const valued = (shape: `${string} ${string}`, kind: 'text' | 'duration' |
 	};
 };
 
-/** Makes a flag that takes one of a few words. */
 export const choice = (name: string, choices: readonly string[], summary: string, short: string | null = null): Flag => ({
 	name, short, kind: 'choice', value: choices.join('|'), choices, bare: null, summary,
 });
 
-/** Makes a flag that takes one of a few words, or none, which stands for one of them: `--wait`, `--wait=legacy`. */
+/** Defines a choice flag whose value can be omitted, as in `--wait` and `--wait=legacy`. */
 export const optionalChoice = (name: string, choices: readonly string[], bare: string, summary: string): Flag => ({...choice(name, choices, summary), bare});
 
-/** Reads a revision number, from 1 up. Problem: `usage`. */
+/** Errors: `usage` if the text is not a positive integer. */
 export const parseRevision = (word: string): Result<number> => /^[1-9]\d{0,9}$/v.test(word)
 	? ok(Number(word))
-	: fail('usage', `"${word}" is no revision.`, 'Revisions are whole numbers from 1; `helm-triage history NAME` lists them.');
+	: fail('usage', `"${word}" is not a valid revision.`, 'Revisions are positive integers. Run `helm-triage history NAME` to list them.');

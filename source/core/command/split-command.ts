@@ -1,13 +1,12 @@
 const words = /(?:[^\s"'\\]|'[^']*'|\\.)+/gv;
 
-/** A stretch of a word: within quotes as it stands, else without the backslash before a character. */
+/** Matches one segment of a shell word: single-quoted, backslash-escaped or unquoted. */
 const stretches = /'(?<quoted>[^']*)'|\\(?<escaped>.)|(?<bare>[^'\\]+)/gv;
 
 /**
-The argument list of a line that `quoteCommand` wrote, as a POSIX shell reads it: single quotes and backslashes.
-
-Null for a line that holds anything else that a shell gives a meaning to, which none of ours does: double quotes, variables, several commands.
-*/
+ * The inverse of `quoteCommand`. Supports single quotes and backslashes, and returns null for any other shell syntax,
+ * such as double quotes, variables or multiple commands.
+ */
 export const splitCommand = (line: string): readonly string[] | null => {
 	const found = line.match(words) ?? [];
 	const outside = line.replaceAll(words, '').trim();

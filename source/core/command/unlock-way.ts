@@ -1,2 +1,2 @@
-/** The ways out of a lock that write records alone; the fourth, a rollback, is Helm's. */
+/** Unlock strategies that only change release records. `aside` backs up and deletes the pending record. */
 export type UnlockWay = 'failed' | 'deployed' | 'aside';

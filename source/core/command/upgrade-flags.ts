@@ -4,24 +4,24 @@ import {tellSource} from '../policy/tell-source.ts';
 import {zeroTimeout} from '../policy/zero-timeout.ts';
 import {timeoutFlag, waitFlags} from './command.ts';
 
-/** What a policy adds to an upgrade that a person runs. */
+/** The flags that a policy adds to a suggested `helm upgrade` command. */
 export type UpgradeShape = {
-	/** For the Helm that was found; where none was, in the form that both majors read. */
+	/** For the detected Helm version, or compatible with Helm 3 and 4 if Helm was not found. */
 	readonly flags: readonly string[];
-	/** Where they are from, each once. */
+	/** The distinct sources of the settings. */
 	readonly sources: readonly string[];
-	/** What else to know: what Helm changes without a word, and what it makes of a timeout of zero. Parts of a sentence. */
+	/** Clauses that warn about unexpected Helm behavior, such as an implied wait or a zero timeout. */
 	readonly notes: readonly string[];
 };
 
-/** `--atomic` is Helm 3's, and in Helm 4 a name that is on its way out. */
+/** Helm 4 deprecates `--atomic`. */
 const onFailure = (helm: HelmFound | null): string => (helm?.major ?? 0) >= 4 ? '--rollback-on-failure' : '--atomic';
 
 /**
-What the file's policy adds to an upgrade; null where it says nothing of one. What is built in adds nothing: how a pipeline calls Helm is its own.
-
-To roll back on failure needs a wait, and Helm switches one on without a word: Helm 3 `--wait`, Helm 4 the strategy `watcher` in the place of `hookOnly` (seen on 3.22.0 and 4.3.1).
-*/
+ * Returns null if no upgrade setting is configured. Built-in defaults add no flags, so that a pipeline keeps its own.
+ * Rolling back on failure silently enables waiting: `--wait` in Helm 3, and `watcher` instead of `hookOnly` in Helm 4
+ * (verified on 3.22.0 and 4.3.1).
+ */
 export const upgradeShape = (policy: Policy, helm: HelmFound | null): UpgradeShape | null => {
 	const said = settingsOf.upgrade.filter(name => policy[name].source.kind !== 'built-in');
 	if (said.length === 0) {
@@ -43,7 +43,7 @@ export const upgradeShape = (policy: Policy, helm: HelmFound | null): UpgradeSha
 		sources: [...new Set(said.map(name => tellSource(policy[name].source)))],
 		notes: [
 			...recovers && isSaid('wait') && policy.wait.value === 'hookOnly'
-				? [`${onFailure(helm)} makes Helm wait all the same, with ${(helm?.major ?? 3) >= 4 ? 'watcher' : '--wait'}, although ${tellSource(policy.wait.source)} says hookOnly`]
+				? [`${onFailure(helm)} makes Helm wait (${(helm?.major ?? 3) >= 4 ? 'watcher' : '--wait'}) even though ${tellSource(policy.wait.source)} sets hookOnly`]
 				: [],
 			...[zeroTimeout(policy, helm)].filter(words => words !== null),
 		],

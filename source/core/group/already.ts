@@ -6,7 +6,7 @@ import {rollbackTarget} from '../runbook/rollback-target.ts';
 import type {PastMember, PastRun} from './past-run.ts';
 import type {GroupAction} from './types.ts';
 
-/** Why a rollback to a revision has nothing left to do: the newest record is that revision, or a rollback to it, and is deployed. Null where there is something to do. */
+/** Returns a reason to skip the rollback if the latest revision is deployed and is the target or a rollback to it. */
 export const alreadyAt = (history: History, to: number): string | null => {
 	const last = lastRevision(history);
 	if (last?.status !== 'deployed') {
@@ -14,13 +14,13 @@ export const alreadyAt = (history: History, to: number): string | null => {
 	}
 
 	if (last.revision === to) {
-		return `revision ${to} is its newest, and deployed`;
+		return `revision ${to} is already the latest and is deployed`;
 	}
 
-	return rollbackTarget(last) === to ? `revision ${last.revision ?? 'unknown'} is a rollback to ${to} already, and deployed` : null;
+	return rollbackTarget(last) === to ? `revision ${last.revision ?? 'unknown'} is already a deployed rollback to revision ${to}` : null;
 };
 
-/** Whether the newest record is a rollback that an earlier run began from `from` and that did not end well. */
+/** Checks whether the latest revision is a failed or interrupted rollback started by the previous run. */
 const isOwnFailure = (history: History, {from, to}: PastMember): boolean => {
 	const last = lastRevision(history);
 	return last !== null && from !== null && last.revision === from + 1
@@ -29,10 +29,9 @@ const isOwnFailure = (history: History, {from, to}: PastMember): boolean => {
 };
 
 /**
-The revision that an earlier run of the group chose for a release, where that choice still stands: nothing was written since, or only the rollback of that run itself. Null where somebody else has written meanwhile, so that it is to be chosen anew.
-
-Without it a second run would choose again after the first one's rollbacks, and go back further than was wanted.
-*/
+ * Returns the rollback target chosen by the previous run, or null if someone else has changed the release since.
+ * Reusing it prevents a second run from rolling back further than intended.
+ */
 export const chosenBefore = (history: History, past: PastMember): number | null => {
 	const {from, to} = past;
 	if (to === null) {
@@ -43,25 +42,27 @@ export const chosenBefore = (history: History, past: PastMember): number | null 
 	return stands ? to : null;
 };
 
-/** A release of a group with its history, null where there is no record of it, and the revision that it was named with. */
+/** `history` is null if the release has no records. `to` is the revision that the user requested, if any. */
 type Standing = {readonly release: string; readonly history: History | null; readonly to: number | null};
 
 /**
-Whether an earlier run still has a say in what is to be done: it left something, or all is still as it left it and nobody names another revision, so that there is nothing to do.
-
-Without the second, whoever runs the same group again after it was done would be shown the way further back, or forth again.
-*/
+ * A previous run still applies if it is incomplete, or if nothing has changed since and no other revision is requested.
+ * The second case makes repeating a completed group a no-op instead of another rollback.
+ */
 export const stillCounts = ({complete, members}: PastRun, standing: readonly Standing[], action: GroupAction): boolean => !complete || getGroupSupport(action).removesRelease === true || standing.every(({release, history, to: named}) => {
 	const to = members.get(release)?.to ?? null;
 	return history !== null && to !== null && (named === null || named === to) && alreadyAt(history, to) !== null;
 });
 
-/** Why an uninstall has nothing left to do that an earlier run was to do: there is no record any more, or that run kept the history alone. Null where there is something to do. */
+/**
+ * Returns a reason to skip the uninstall if the records are gone or the previous run uninstalled the release and kept
+ * its history.
+ */
 export const alreadyGone = (history: History | null, {ended}: PastMember, began: string): string | null => {
 	if (history === null) {
-		return `there is no record of it any more; the run that began at ${began} was to uninstall it`;
+		return `its release records are gone; it was part of the uninstall started at ${began}`;
 	}
 
 	const last = lastRevision(history);
-	return ended === 'succeeded' && last?.status === 'uninstalled' ? `the run that began at ${began} uninstalled it, and kept its history` : null;
+	return ended === 'succeeded' && last?.status === 'uninstalled' ? `the run started at ${began} uninstalled it and kept its history` : null;
 };

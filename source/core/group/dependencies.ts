@@ -1,10 +1,9 @@
-/** What each release needs, as the config file says it: `NAMESPACE/NAME` to the releases that must be in order first. It has no cycle. */
+/** Maps each `NAMESPACE/NAME` to the releases it depends on, as set in the config file. Contains no cycles. */
 export type Dependencies = ReadonlyMap<string, readonly string[]>;
 
-/** Nobody said anything: every release stands for itself. */
 export const noDependencies: Dependencies = new Map();
 
-/** Whatever is reached from a release, over as many steps as there are; itself never. */
+/** The result excludes the starting release. */
 const reached = (from: string, next: (release: string) => readonly string[]): ReadonlySet<string> => {
 	const found = new Set<string>();
 	const open = [...next(from)];
@@ -21,7 +20,7 @@ const reached = (from: string, next: (release: string) => readonly string[]): Re
 	return found;
 };
 
-/** All that a release needs, what its needs need among it: a release that is not in a group still orders those around it. */
+/** Includes indirect dependencies, so that a release outside a group still affects the order of its members. */
 export const needsOf = (release: string, dependencies: Dependencies): ReadonlySet<string> => reached(release, one => dependencies.get(one) ?? []);
 
 const dependentsAlone = (release: string, dependencies: Dependencies): readonly string[] => dependencies.entries()
@@ -29,5 +28,4 @@ const dependentsAlone = (release: string, dependencies: Dependencies): readonly 
 	.map(([dependent]) => dependent)
 	.toArray();
 
-/** All that need a release, directly or through others. */
 export const dependentsOf = (release: string, dependencies: Dependencies): ReadonlySet<string> => reached(release, one => dependentsAlone(one, dependencies));

@@ -7,23 +7,23 @@ import type {GroupAction, GroupMember, GroupOutcome, GroupPlan, MemberOutcome, M
 /** The PLAN column for one release of a group. */
 export const describeMemberPlan = ({skip, from, to}: GroupMember, {action}: GroupPlan): string => {
 	if (skip !== null) {
-		return 'nothing left';
+		return 'already done';
 	}
 
 	return getAction(action).target === 'revision' ? `${from ?? '·'} to ${to ?? '·'}` : getGroupSupport(action).verb.base;
 };
 
-/** What a problem says first, in one line; Helm's own words stand in the line after a colon. */
+/** Returns the first line of an error. If it ends with a colon, appends the next line, which is Helm's own message. */
 const first = (text: string): string => {
 	const [head = '', next] = text.split('\n', 2);
 	return head.endsWith(':') && next !== undefined ? `${head} ${next.trim()}` : head;
 };
 
-/** What became of one release, as the end of a sentence about it; raw. */
+/** Returns an unredacted phrase that follows the release name, such as `was rolled back`. */
 export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupAction): string => {
 	switch (state) {
 		case 'waiting': {
-			return 'waits';
+			return 'is waiting';
 		}
 
 		case 'running': {
@@ -32,11 +32,11 @@ export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupA
 
 		case 'done': {
 			const revision = outcome?.revision ?? null;
-			return `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, as revision ${revision}`}`;
+			return `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
 		}
 
 		case 'skipped': {
-			return `has nothing left to do: ${why ?? 'it is done'}`;
+			return `was skipped: ${why ?? 'already done'}`;
 		}
 
 		case 'failed': {
@@ -44,11 +44,11 @@ export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupA
 		}
 
 		case 'moved': {
-			return `was not run: ${first(why ?? 'it moved')}`;
+			return `was not run: ${first(why ?? 'it changed since planning')}`;
 		}
 
 		case 'blocked': {
-			return `was not run, since ${why ?? 'another failed'}`;
+			return `was not run because ${why ?? 'another release failed'}`;
 		}
 
 		case 'not-run': {
@@ -57,12 +57,12 @@ export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupA
 	}
 };
 
-/** Each release with what became of it, in the order of the group. */
+/** Returns one sentence per release, in execution order. */
 export const groupFacts = ({plan, members}: GroupOutcome): readonly string[] => members.map(member => `${member.release} ${memberWords(member, plan.action)}.`.replace(/\.\.$/v, '.'));
 
 const countOf = (members: readonly MemberOutcome[], ...states: readonly MemberState[]): number => members.filter(({state}) => states.includes(state)).length;
 
-/** The code that a group ends with: a failure first, then what moved, then whatever else kept one from being run; null when all is done. */
+/** A failure takes priority, then a stale plan, then any other error. Returns null if every release completed. */
 const codeOf = ({members, stopping}: GroupOutcome): ProblemCode | null => {
 	if (countOf(members, 'failed') > 0) {
 		return 'action-failed';
@@ -81,10 +81,9 @@ const codeOf = ({members, stopping}: GroupOutcome): ProblemCode | null => {
 };
 
 /**
-How a group ended that did not do all of it: how many were done, which were not and why; null when nothing is left.
-
-A stop that came after the last release had begun left nothing undone.
-*/
+ * Summarizes which releases did not complete and why, or returns null if all did. An interrupt after the last release
+ * has started is not an error.
+ */
 export const groupProblem = (outcome: GroupOutcome): Problem | null => {
 	const code = codeOf(outcome);
 	if (code === null) {
@@ -101,6 +100,6 @@ export const groupProblem = (outcome: GroupOutcome): Problem | null => {
 			`${done} of ${counted(members.length, 'release')} ${done === 1 ? 'is' : 'are'} ${getGroupSupport(action).verb.past}${failed.length === 0 ? '' : `; ${joinAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}${undone === 0 ? '' : `; ${undone} ${undone === 1 ? 'was' : 'were'} not run`}.`,
 			...groupFacts({...outcome, members: members.filter(({state}) => state !== 'done' && state !== 'skipped')}),
 		].join('\n'),
-		hint: `${failed.length === 0 ? '' : `\`helm-triage triage ${failed[0]!}\` says what to do with it now. `}Running the same group again goes on with what is left.`,
+		hint: `${failed.length === 0 ? '' : `Run \`helm-triage triage ${failed[0]!}\` for next steps. `}Run the same group again to resume with the remaining releases.`,
 	};
 };

@@ -5,22 +5,26 @@ import {verdictOf} from '../plan/reasons.ts';
 import {placeWords} from './place.ts';
 import type {GroupMember, GroupPlan} from './types.ts';
 
-/** The releases of a group that are still to be done, in its order. */
 export const leftIn = ({members}: Pick<GroupPlan, 'members'>): readonly GroupMember[] => members.filter(({skip}) => skip === null);
 
-/** The SHA-256, in hexadecimal, over what is done to the releases of a group: their order, what each comes after, and the digest of each one's plan. What is skipped is part of it by its name alone. */
+/**
+ * Hashes the order, dependencies and plan digests of the members with SHA-256. The plans of skipped members are
+ * excluded.
+ */
 const groupDigest = ({action, members}: Pick<GroupPlan, 'action' | 'members'>): string => createHash('sha256').update(JSON.stringify([
 	action,
 	members.map(({release, after, skip, plan}) => [release, after, skip === null, skip === null ? plan?.digest ?? null : null]),
 ])).digest('hex');
 
-/** What a group's plan is made from. */
 export type GroupFacts = Pick<GroupPlan, 'action' | 'members' | 'notes' | 'resumes'> & {
-	/** The context's name, or the server where there is none. */
+	/** The kube context name, or the server address if there is no context. */
 	readonly place: string;
 };
 
-/** Makes one decision of the plans of several releases: one digest, one verdict, and what is typed to confirm it. The members stand in the order in which they are done. */
+/**
+ * Combines the plans of several releases into one digest, verdict and confirmation. `members` must be in execution
+ * order.
+ */
 export const groupPlanOf = ({action, members, notes, resumes, place}: GroupFacts): GroupPlan => {
 	const left = leftIn({members});
 	const plans = left.flatMap(({plan}) => plan ?? []);

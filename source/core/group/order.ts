@@ -2,12 +2,13 @@ import {getGroupSupport} from '../../actions/registry.ts';
 import {dependentsOf, needsOf, type Dependencies} from './dependencies.ts';
 import type {GroupAction} from './types.ts';
 
-/** A release of a group with those of the group that are done before it. */
+/** `after` lists the group members that must run before this release. */
 export type Ordered = {readonly release: string; readonly after: readonly string[]};
 
 /**
-Puts releases in the order in which they are done: a rollback does what others need first, an uninstall what needs others first. Those that have nothing to do with each other stay in the order that they were named in.
-*/
+ * Sorts releases into execution order: dependencies first for a rollback, dependents first for an uninstall. Unrelated
+ * releases keep their given order.
+ */
 export const orderOf = (releases: readonly string[], dependencies: Dependencies, action: GroupAction): readonly Ordered[] => {
 	const before = getGroupSupport(action).removesRelease ? dependentsOf : needsOf;
 	const waiting = new Map(releases.map(release => {
@@ -17,7 +18,7 @@ export const orderOf = (releases: readonly string[], dependencies: Dependencies,
 	const done = new Set<string>();
 	const ordered: Ordered[] = [];
 	while (ordered.length < waiting.size) {
-		// Dependencies have no cycle, so that one is always free.
+		// The dependencies have no cycles, so at least one release is always ready.
 		const [release, after] = waiting.entries().find(([one, first]) => !done.has(one) && first.every(other => done.has(other)))!;
 		done.add(release);
 		ordered.push({release, after});

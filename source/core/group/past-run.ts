@@ -2,29 +2,30 @@ import type {JournalEntry} from '../journal/journal-text.ts';
 import {entriesOf, type JournalScope} from '../report/own-entries.ts';
 import type {GroupAction, GroupMember} from './types.ts';
 
-/** What the journal holds of one release of an earlier run of a group. */
+/** One release of a previous group run, as recorded in the journal. */
 export type PastMember = {
 	readonly from: number | null;
-	/** The revision that it was to go to; null for an uninstall. */
+	/** The target revision. Null for an uninstall. */
 	readonly to: number | null;
-	/** How it ended, in the journal's word; null where nothing says so: it was under way, or the run was cut off before it. */
+	/** The journal result. Null if the run was interrupted before this release finished. */
 	readonly ended: string | null;
 };
 
-/** An earlier run of the same releases. */
 export type PastRun = {
-	/** RFC 3339. */
+	/** The start time, in RFC 3339. */
 	readonly began: string;
-	/** By `NAMESPACE/NAME`. */
+	/** Keyed by `NAMESPACE/NAME`. */
 	readonly members: ReadonlyMap<string, PastMember>;
-	/** Whether it left nothing to do. */
+	/** True if every release succeeded or was skipped. */
 	readonly complete: boolean;
 };
 
-/** What an action on several releases is called in the journal. */
 export const journalAction = (action: GroupAction): string => `group-${action}`;
 
-/** The words by which the journal has a release of a group: where from and where to, and its place among the others. Read again by `lastRunOf`. */
+/**
+ * Formats a member's revisions and position as `from 4 to 3; 1 of 5`. `findPreviousGroupRun` parses this from stored
+ * journals, so the format must not change.
+ */
 export const journalWords = ({from, to, release}: Pick<GroupMember, 'from' | 'to' | 'release'>, {members}: {readonly members: ReadonlyArray<Pick<GroupMember, 'release'>>}): string => [
 	`from ${from ?? 'unknown'}${to === null ? '' : ` to ${to}`}`,
 	`${members.findIndex(member => member.release === release) + 1} of ${members.length}`,
@@ -36,7 +37,7 @@ const numberOf = (text: string | undefined): number | null => text === undefined
 
 type Begun = {readonly entry: JournalEntry; readonly member: PastMember};
 
-/** The last time that a release was begun, or skipped, as one of a group. */
+/** Finds the most recent entry in which a release was started or skipped as part of a group. */
 const lastOf = (entries: readonly JournalEntry[], action: string): Begun | null => {
 	const own = entries.filter(entry => entry.action === action && entry.step === null);
 	const index = own.findLastIndex(({result}) => result === 'started' || result === 'skipped');
@@ -50,13 +51,12 @@ const lastOf = (entries: readonly JournalEntry[], action: string): Begun | null 
 	return {entry, member: {from: numberOf(said['from']), to: numberOf(said['to']), ended: end?.result ?? null}};
 };
 
-/** How a release ends that has nothing left to do. */
 const completing: ReadonlySet<string | null> = new Set(['succeeded', 'skipped']);
 
 type Wanted = {
 	readonly action: GroupAction;
 	readonly releases: readonly string[];
-	/** Dependents that are not there: they may have been uninstalled by that very run. */
+	/** Dependents that no longer exist, possibly because the previous run uninstalled them. */
 	readonly absent: readonly string[];
 };
 
@@ -66,10 +66,9 @@ const splitName = (release: string): {readonly namespace: string; readonly name:
 };
 
 /**
-The last run of exactly these releases; null where there is none: then everything is chosen anew.
-
-A journal holds the runs of all clusters; those of the one with this context and server count. Problems of the journal are the caller's.
-*/
+ * Finds the most recent run of exactly these releases, or returns null. The journal covers all clusters, so entries are
+ * filtered by context and server.
+ */
 export const lastRunOf = (entries: readonly JournalEntry[], {action, releases, absent}: Wanted, {context, server}: Pick<JournalScope, 'context' | 'server'>): PastRun | null => {
 	const word = journalAction(action);
 	const begunOf = (release: string): Begun | null => lastOf(entriesOf(entries, {context, server, ...splitName(release)}), word);

@@ -6,73 +6,72 @@ import type {Problem} from '../problem/problem.ts';
 /** The name of a registered action that supports groups. */
 export type GroupAction = string;
 
-/** One release of a group as it was rehearsed. */
+/** One release in a group plan. */
 export type GroupMember = {
-	/** `NAMESPACE/NAME`. */
+	/** The release as `NAMESPACE/NAME`. */
 	readonly release: string;
-	/** The same, as its records say it. */
 	readonly reference: ReleaseReference;
-	/** Releases of the group that are done before it, and whose failure blocks it; in the order of the group. */
+	/** The members that must run first and whose failure blocks this release, in execution order. */
 	readonly after: readonly string[];
-	/** False for one that was taken in as a dependent. */
+	/** False if the release was included as a dependent rather than named by the user. */
 	readonly named: boolean;
-	/** The revision that it stands at; null where none is known, or there is no record of it. */
+	/** The current revision. Null if it is unknown or the release has no records. */
 	readonly from: number | null;
-	/** The revision that a rollback goes to; null for an uninstall, and where none can be gone to. */
+	/** The rollback target. Null for an uninstall or if there is no usable revision. */
 	readonly to: number | null;
-	/** Why nothing is left to do; null for a release that is still to be done. */
+	/** The reason for skipping the release, or null if it still has to run. */
 	readonly skip: string | null;
-	/** Null for one that is skipped, and for one that no plan could be made for. */
+	/** Null if the release is skipped or could not be planned. */
 	readonly plan: Plan | null;
-	/** What speaks against doing it: the reasons of its plan and those of the group. */
+	/** The blockers from the release's own plan and from the group. */
 	readonly reasons: readonly StopReason[];
 };
 
-/** Several releases as one decision, in the order in which they are done. */
+/** The plans for several releases, in execution order, confirmed together. */
 export type GroupPlan = {
 	readonly action: GroupAction;
 	readonly members: readonly GroupMember[];
-	/** SHA-256 in hexadecimal over the plans of all members and their order. */
+	/** The hexadecimal SHA-256 of all member plans and their order. */
 	readonly digest: string;
-	/** `stop` while one release stops. */
+	/** `stop` if any member is blocked. */
 	readonly verdict: 'go' | 'stop';
-	/** `CONTEXT › 5 releases in shop`: its first line and the confirm line. */
+	/** The heading of the plan and the confirmation prompt, such as `CONTEXT › 5 releases in shop`. */
 	readonly where: string;
-	/** What is typed to confirm it: how many releases, and where: `5 releases in shop`. */
+	/** The text that the user types to confirm, such as `5 releases in shop`. */
 	readonly confirm: string;
-	/** The context's name where it must be typed too; null where not. */
+	/** The name of a protected context that the user must also type, if any. */
 	readonly context: string | null;
-	/** Owners outside of Helm that were acknowledged: each is typed too. */
+	/** Acknowledged external owners, such as Flux. The user must type each name. */
 	readonly owners: readonly string[];
 	readonly notes: readonly string[];
-	/** Why this session may not run it, whatever its verdict; null when it may. */
+	/** The reason this session cannot run the plan regardless of its verdict, if any. */
 	readonly unavailable: StopReason | null;
-	/** When the run began that this one goes on with (RFC 3339), from this machine's journal; null for one of its own. */
+	/** The start time (RFC 3339) of the run being resumed from the local journal. Null for a new run. */
 	readonly resumes: string | null;
 };
 
 /**
-Where one release of a group stands.
-
-`blocked`: one that it comes after failed, or was not done. `moved`: something about it is no longer as it was shown, so that nothing was run. `not-run`: the group was stopped before it, or its plan was refused before anything ran.
-*/
+ * `blocked`: a prerequisite release failed or was not run.
+ * `moved`: the release changed since planning, so nothing was run.
+ * `not-run`: the group was interrupted first, or the plan was rejected before it started.
+ */
 export type MemberState = 'waiting' | 'running' | 'done' | 'skipped' | 'failed' | 'moved' | 'blocked' | 'not-run';
 
 export type MemberOutcome = {
 	readonly release: string;
 	readonly state: MemberState;
-	/** Why it is as it is, in words for people, raw; null where there is nothing to say. */
+	/** An unredacted explanation of the state, if any. */
 	readonly why: string | null;
 	readonly problem: Problem | null;
-	/** What became of its own plan, as far as it came; null while nothing was begun. */
+	/** The progress or result of the member's plan. Null until it starts. */
 	readonly outcome: HelmOutcome | null;
 };
 
-/** A group under way and at its end: the same value is drawn while it runs and reported when it ends. */
+/** The state of a group run, used for both live progress and the final report. */
 export type GroupOutcome = {
 	readonly plan: GroupPlan;
 	readonly members: readonly MemberOutcome[];
-	/** Whether somebody asked it to stop: no further release is begun. */
+	/** True once the user has asked to stop. No further releases are started. */
 	readonly stopping: boolean;
 	readonly phase: 'run' | 'done';
 };

@@ -1,11 +1,19 @@
 /**
-The exit codes of the command line, a closed set that scripts rely on.
-
-0 fine · 1 a bug of ours · 2 usage · 3 a finding, a difference or a rehearsal that says stop · 4 not found · 5 not allowed · 6 unreachable · 7 moved since the preview · 8 the record has a fault · 9 the action ran and failed · 130 interrupted or declined.
-*/
+ * The CLI exit codes, which scripts rely on:
+ * - 0: success
+ * - 1: internal error
+ * - 2: usage error
+ * - 3: a finding, a difference or a blocked plan
+ * - 4: not found
+ * - 5: not permitted
+ * - 6: cluster unreachable
+ * - 7: stale plan
+ * - 8: invalid release record
+ * - 9: the action ran and failed
+ * - 130: interrupted or declined
+ */
 export type ExitCode = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 130;
 
-/** Each kind of thing that can go wrong outside of our own code, with the exit code that it means. */
 export const problemExits = {
 	bug: 1,
 	usage: 2,
@@ -36,25 +44,21 @@ export const problemExits = {
 export type ProblemCode = keyof typeof problemExits;
 
 /**
-What failed, where and why in one sentence, and what to do next.
-
-A Problem is about our doing (a request, a file, a flag). A fault inside of data, such as an undecodable record, is a value with a fault and never a Problem.
-*/
+ * An expected failure, such as a failed request, an unreadable file or an invalid flag. Errors in the inspected data,
+ * such as an undecodable record, are returned as part of that data instead.
+ */
 export type Problem = {
 	readonly code: ProblemCode;
 	readonly message: string;
-	/** What the person can do next; null when there is nothing to say. */
+	/** The suggested next step, if there is one. */
 	readonly hint: string | null;
 };
 
-/** Every expected outcome is a value; `throw` is for bugs. */
+/** Expected failures are returned as values. Exceptions are reserved for bugs. */
 export type Result<T> = {readonly ok: true; readonly value: T} | {readonly ok: false; readonly problem: Problem};
 
-/** Wraps a value as the good outcome. */
 export const ok = <T>(value: T): Result<T> => ({ok: true, value});
 
-/** Wraps a problem as the bad outcome, whatever the good one would have been. */
 export const fail = (code: ProblemCode, message: string, hint: string | null = null): {readonly ok: false; readonly problem: Problem} => ({ok: false, problem: {code, message, hint}});
 
-/** The exit code that a command ends with when this problem ended it. */
 export const exitOf = (problem: Problem): ExitCode => problemExits[problem.code];

@@ -1,7 +1,10 @@
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** The last lines that together have no more than so many bytes, line ends counted. Of a last line that is longer its end is kept. */
+/**
+ * Returns the last lines that fit in `maxBytes`, counting line breaks. If the last line alone is too long, returns its
+ * end.
+ */
 export const endOf = (lines: readonly string[], bytes: number): readonly string[] => {
 	let size = 0;
 	const tooMuch = lines.findLastIndex(line => {

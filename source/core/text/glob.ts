@@ -1,7 +1,7 @@
-/** A name pattern: `*` stands for any run of characters, `?` for one; everything else for itself. */
+/** A name pattern in which `*` matches any characters, `?` matches one, and everything else is literal. */
 export type Glob = {readonly text: string};
 
-/** Matches by remembering the last `*` alone, so that no pattern takes longer than the product of both lengths. */
+/** Backtracks only to the last `*`, which bounds the running time by the product of the two lengths. */
 const fits = (pattern: string, name: string): boolean => {
 	let [at, from] = [0, 0];
 	let star: {readonly at: number; readonly from: number} | null = null;

@@ -1,4 +1,7 @@
-/** A duration as Go writes it: `5m0s`, `0m0.25s`. Seconds; to the millisecond, and never zero for what is none, since zero means something else to Helm. */
+/**
+ * Formats seconds as a Go duration such as `5m0s` or `0m0.25s`. A positive value is at least 1 ms, because zero has a
+ * special meaning in Helm.
+ */
 export const goDuration = (seconds: number): string => {
 	const milliseconds = seconds > 0 ? Math.max(1, Math.round(seconds * 1000)) : 0;
 	const minutes = Math.floor(milliseconds / 60_000);

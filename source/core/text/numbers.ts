@@ -1,6 +1,9 @@
 import type {Shown} from './shown.ts';
 
-/** A whole number with separators, the same in every locale: `1,048,576`. By hand, since making the first formatter of `Intl` takes as long as half a start of Node. */
+/**
+ * Formats an integer as `1,048,576` in every locale. Avoids `Intl`, whose first use adds about half of Node's startup
+ * time.
+ */
 export const thousands = (value: number): Shown => {
 	const digits = String(Math.abs(Math.round(value)));
 	const groups: string[] = [];
@@ -13,7 +16,7 @@ export const thousands = (value: number): Shown => {
 
 const units = ['KiB', 'MiB', 'GiB', 'TiB'] as const;
 
-/** A size in bytes for people, in powers of 1,024: `812 B`, `34.2 KiB`, `1.0 MiB`. The unit is picked after rounding, so there is no `1024.0 KiB`. */
+/** Formats a size as `812 B`, `34.2 KiB` or `1.0 MiB`. The unit is chosen after rounding, to avoid `1024.0 KiB`. */
 export const bytes = (count: number): Shown => {
 	if (count < 1024) {
 		return `${count} B` as Shown;
@@ -29,7 +32,7 @@ export const bytes = (count: number): Shown => {
 	return `${value.toFixed(1)} ${units[unit] ?? ''}` as Shown;
 };
 
-/** A share in whole percent, never rounded up to 100 while something is missing: `40 %`. */
+/** Rounds down, so that an incomplete total is never shown as 100 percent. */
 export const percent = (part: number, whole: number): Shown => {
 	const share = whole === 0 ? 100 : (part / whole) * 100;
 	return `${Math.floor(Math.min(100, Math.max(0, share)))} %` as Shown;

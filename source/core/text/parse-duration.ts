@@ -2,17 +2,16 @@ const units: Readonly<Record<string, number>> = {
 	h: 3600, m: 60, s: 1, ms: 0.001,
 };
 
-/** One amount with its unit. Sticky, so that each character is looked at once. */
+/** Matches one amount and its unit. The sticky flag keeps parsing linear. */
 const part = /(?<amount>\d+(?:\.\d+)?)(?<unit>h|ms|[ms])/vy;
 
-/** The longest that Go's 64 bits of nanoseconds hold, in seconds: 292 years. */
+/** The limit of Go's 64-bit nanosecond duration, about 292 years. */
 const longest = 9_223_372_036;
 
 /**
-Reads a duration as Go and Helm write it, `15m`, `1h30m`, `90s`, `1.5h`, in seconds. A bare `0` is zero, as in Go; any other bare number is null, since nobody could tell its unit.
-
-Negative durations are null: nothing of ours has a use for one. So are those that Go could not hold, since Helm refuses them.
-*/
+ * Parses a Go duration such as `15m`, `1h30m` or `1.5h` into seconds. As in Go, only `0` may omit the unit. Returns
+ * null if the duration is invalid, negative or too large for Helm.
+ */
 export const parseDuration = (text: string): number | null => {
 	if (text === '0') {
 		return 0;

@@ -1,34 +1,40 @@
 /* eslint-disable no-control-regex, regexp/no-control-character, no-misleading-character-class -- control and combining characters are what this file is about */
 
 /**
-Sequences that a terminal obeys: CSI, OSC, DCS, SOS, PM and APC strings with their end (or none: to the end of the line), two-character escapes, and the 8-bit forms of all these.
-
-Each alternative consumes what it looks at, so the time is linear.
-*/
+ * Matches terminal escape sequences in 7-bit and 8-bit form: CSI, OSC, DCS, SOS, PM, APC and two-character escapes. An
+ * unterminated sequence extends to the end of the line. No alternative backtracks, so matching is linear.
+ */
 const terminalSequence =
 	/(?:\u{1B}\[|\u{9B})[\u{20}-\u{3F}]*[\u{40}-\u{7E}]?|(?:\u{1B}[PX\]^_]|[\u{90}\u{98}\u{9D}-\u{9F}])[^\u{7}\n\u{1B}\u{9C}]*(?:\u{7}|\u{1B}\\|\u{9C})?|\u{1B}[\u{20}-\u{2F}]*[\u{30}-\u{7E}]?/gv;
 
-/** C0 without line feed, DEL, and C1. */
+/** Matches C0 controls except line feed, DEL and C1 controls. */
 const control = /[\u{0}-\u{9}\u{B}-\u{1F}\u{7F}-\u{9F}]/gv;
 
-/** A joiner that is not inside of an emoji. */
+/** Matches a zero-width joiner outside an emoji sequence. */
 const loneJoiner = /(?<!\p{Extended_Pictographic}[\u{FE0F}\u{1F3FB}-\u{1F3FF}]?)\u{200D}/gv;
 
-/** What is invisible or turns the reading direction, and so can make two different names look the same. Selectors of an emoji's look stay. */
+/**
+ * Invisible and bidirectional control characters can make different names look identical. Variation selectors are
+ * allowed.
+ */
 const invisible = /[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}\u{E0100}-\u{E01EF}]]/gv;
 
 const loneSurrogate = /\p{Surrogate}/gv;
 
-/** Texts without any of these, nearly all, need no look at all. Looking for what is harmless from end to end would run out of stack in a text of some megabytes. */
+/**
+ * Fast path: text without a match needs no sanitizing. The class is negated because matching megabytes of safe
+ * characters would overflow the stack.
+ */
 const unusual = /[^\n\u{20}-\u{7E}\u{A1}-\u{AC}\u{AE}-\u{2FF}\u{2010}-\u{2027}\u{2030}-\u{205E}\u{2190}-\u{2BFF}]/v;
 
 const codeOf = (character: string): string => `<U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}>`;
 
 /**
-Makes a text safe for a terminal and honest for a reader.
-
-Escape sequences and control characters go; a carriage return before a line feed goes, a lone one (a progress bar) becomes a line feed; tabs become two spaces; characters that are invisible or change the reading direction are made visible as `<U+202E>`. Line feeds stay, or become `⏎` for a place that has one line.
-*/
+ * Sanitizes text for terminal output.
+ * Removes escape sequences and control characters, converts CRLF and lone CR (progress bars) to LF, and expands tabs to
+ * two spaces. Invisible and bidirectional characters are shown as `<U+202E>`. With `mark`, line feeds become `⏎` so
+ * that the text fits on one line.
+ */
 export const stripControl = (text: string, newlines: 'keep' | 'mark' = 'keep'): string => {
 	const clean = unusual.test(text)
 		? text
@@ -48,10 +54,12 @@ export const stripControl = (text: string, newlines: 'keep' | 'mark' = 'keep'): 
 		: clean;
 };
 
-/** One UTF-16 unit in JSON's notation. */
 const unitEscape = (unit: number): string => String.raw`\u${unit.toString(16).padStart(4, '0')}`;
 
-/** Writes control, invisible and direction-changing characters of a JSON text as `\uXXXX`, which says the same to a parser and nothing to a terminal. */
+/**
+ * Escapes control, invisible and bidirectional characters in JSON as `\uXXXX`, which keeps the parsed value and is safe
+ * to print.
+ */
 export const escapeControl = (json: string): string => unusual.test(json)
 	? json.replaceAll(/[\u{7F}-\u{9F}[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}]]]/gv, character => {
 		const point = character.codePointAt(0) ?? 0;

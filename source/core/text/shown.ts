@@ -1,19 +1,19 @@
 declare const brand: unique symbol;
 
 /**
-Text that may leave: redacted and free of control characters.
-
-Only the redactor makes it from data. Components and writers take nothing else, so the compiler finds what was forgotten.
-*/
+ * Text that is safe to output: redacted and free of control characters. Only the redactor creates it from data, and
+ * output functions accept nothing else, so a missed redaction is a compile error.
+ */
 export type Shown = string & {readonly [brand]: true};
 
-/** Marks words of our own, which cannot hold data: it takes literals alone. */
+/**
+ * Marks a string literal as safe. Values of type `string` are rejected at compile time, since they may contain data.
+ */
 export const words = <const T extends string>(text: string extends T ? never : T): Shown => text as string as Shown;
 
-/** Joins texts that were each shown already. */
 export const joinShown = (parts: readonly Shown[], separator: Shown = words('')): Shown => parts.join(separator) as Shown;
 
-/** Puts shown texts and numbers between words of our own: ``shown`revision ${4} of ${name}` `` stays branded, and data that was not redacted does not compile. */
+/** Template tag that interpolates only `SafeText` and numbers, so unredacted data is a compile error. */
 export const shown = (literals: TemplateStringsArray, ...values: ReadonlyArray<Shown | number>): Shown => {
 	let text = literals[0] ?? '';
 	for (const [index, value] of values.entries()) {
@@ -23,14 +23,12 @@ export const shown = (literals: TemplateStringsArray, ...values: ReadonlyArray<S
 	return text as Shown;
 };
 
-/** A number as text; numbers hold no secrets that a reader could not count. */
 export const shownNumber = (value: number): Shown => String(value) as Shown;
 
-/** The lines of a shown text. */
 export const shownLines = (text: Shown): Shown[] => text.split('\n') as Shown[];
 
-/** The part of a shown text from one position to another, in UTF-16 units. A part of redacted text is redacted. */
+/** Offsets are in UTF-16 code units. A substring of redacted text is still redacted. */
 export const sliceShown = (text: Shown, from: number, to?: number): Shown => text.slice(from, to) as Shown;
 
-/** Repeats a shown text; nothing for a count below one. */
+/** Returns an empty string if `count` is zero or negative. */
 export const repeatShown = (text: Shown, count: number): Shown => text.repeat(Math.max(0, count)) as Shown;

@@ -1,4 +1,4 @@
-/** Edits (insert, remove, replace, swap of neighbours) from one word to another. */
+/** Counts insertions, deletions, substitutions and swaps of adjacent characters. */
 const distance = (from: string, to: string): number => {
 	const rows: number[][] = Array.from({length: from.length + 1}, (_, row) => [row, ...Array.from({length: to.length}, () => 0)]);
 	rows[0] = Array.from({length: to.length + 1}, (_, column) => column);
@@ -19,7 +19,7 @@ const distance = (from: string, to: string): number => {
 	return rows[from.length]![to.length]!;
 };
 
-/** Whether a word is another one with letters left out, as `ls` of `list`. */
+/** Checks whether `word` is `full` with letters omitted, such as `ls` for `list`. */
 const abbreviates = (word: string, full: string): boolean => {
 	let position = 0;
 
@@ -32,7 +32,10 @@ const abbreviates = (word: string, full: string): boolean => {
 	return word.length > 1 && full.startsWith(word.slice(0, 1)) && position === word.length;
 };
 
-/** The known word that was most likely meant by an unknown one: it is short for it, ends with it (Helm's `kube-context`), or is at most a third of its letters away. Null when nothing is near enough to be worth saying. */
+/**
+ * Finds a "did you mean" suggestion, or returns null. A candidate qualifies if the input abbreviates it, ends with it
+ * (`kube-context` for `context`) or differs in at most a third of its letters.
+ */
 export const suggest = (word: string, known: readonly string[]): string | null => {
 	if (word.length === 0 || word.length > 40) {
 		return null;

@@ -11,10 +11,9 @@ const steps = [
 	{size: 1, table: 's', sentence: ' s'},
 ] as const;
 
-/** Where a time is not known: one mark for all screens. */
 const unknown = words('·');
 
-/** How long something took or stands, in its largest unit, rounded down: `41m` in a table, `41 min` in a sentence. Seconds; null is unknown. */
+/** Formats a duration in its largest unit, rounded down: `41m` in a table or `41 min` in a sentence. */
 export const span = (seconds: number | null, form: 'table' | 'sentence' = 'table'): Shown => {
 	if (seconds === null || !Number.isFinite(seconds)) {
 		return unknown;
@@ -25,7 +24,7 @@ export const span = (seconds: number | null, form: 'table' | 'sentence' = 'table
 	return `${Math.floor(whole / step.size)}${step[form]}` as Shown;
 };
 
-/** The age of a moment: `41m` in a table, `41 min ago` in a sentence. In milliseconds since the epoch; a moment after now counts as now, since clocks differ. */
+/** Takes epoch milliseconds and returns `41m` or `41 min ago`. Future times count as now, to allow for clock skew. */
 export const ago = (from: number | null, now: number, form: 'table' | 'sentence' = 'table'): Shown => {
 	if (from === null) {
 		return unknown;
@@ -35,7 +34,7 @@ export const ago = (from: number | null, now: number, form: 'table' | 'sentence'
 	return form === 'table' ? age : `${age} ago` as Shown;
 };
 
-/** A duration in its two largest units: `48s`, `5m 0s`, `2h 3m`, `4d 1h`. Seconds, rounded down; null is unknown. */
+/** Formats a duration in its two largest units, rounded down: `48s`, `5m 0s`, `2h 3m` or `4d 1h`. */
 export const duration = (seconds: number | null): Shown => {
 	if (seconds === null || !Number.isFinite(seconds)) {
 		return unknown;
@@ -48,13 +47,13 @@ export const duration = (seconds: number | null): Shown => {
 	return first === undefined || second === undefined ? span(whole) : (`${Math.floor(whole / first.size)}${first.table} ${Math.floor((whole % first.size) / second.size)}${second.table}` as Shown);
 };
 
-/** A moment in RFC 3339, UTC, for files and JSON: `2026-11-30T02:38:00Z`; milliseconds only where there are some. */
+/** Formats a time as RFC 3339 in UTC, such as `2026-11-30T02:38:00Z`. Milliseconds are omitted if zero. */
 export const utc = (milliseconds: number): Shown => {
 	const date = new Date(milliseconds);
 	return (Number.isNaN(date.valueOf()) ? unknown : date.toISOString().replace('.000Z', 'Z')) as Shown;
 };
 
-/** A clock time with its zone, for screens: `03:12 +0100`. The offset is minutes east of UTC, as the terminal's zone has it at that moment. */
+/** Formats a local time as `03:12 +0100`. The offset is in minutes east of UTC. */
 export const clock = (milliseconds: number, offset: number): Shown => {
 	const date = new Date(milliseconds + (offset * 60_000));
 	if (Number.isNaN(date.valueOf())) {
@@ -65,7 +64,7 @@ export const clock = (milliseconds: number, offset: number): Shown => {
 	return `${date.toISOString().slice(11, 16)} ${offset < 0 ? '-' : '+'}${two(offset / 60)}${two(offset % 60)}` as Shown;
 };
 
-/** A day with its clock time and zone, for what is older than a day: `2026-11-02 03:12 +0100`. */
+/** Formats a local date and time as `2026-11-02 03:12 +0100`. */
 export const dayAndClock = (milliseconds: number, offset: number): Shown => {
 	const time = clock(milliseconds, offset);
 	return time === unknown ? unknown : `${new Date(milliseconds + (offset * 60_000)).toISOString().slice(0, 10)} ${time}` as Shown;

@@ -4,23 +4,21 @@ import {joinShown, repeatShown, words, type Shown} from './shown.ts';
 const segmenter = new Intl.Segmenter();
 const ascii = /^[\u{20}-\u{7E}]*$/v;
 
-/** ASCII, and the marks that our own screens draw: one column each, and none joins with another. */
+/** ASCII and the symbols used by the UI. Each is one column wide and never combines with another. */
 const narrow = /^[\u{20}-\u{7E}·…›←↑→↓⋮⏎─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○◷✔✖⟨⟩]*$/v;
 const space = words(' ');
 const ellipsis = words('…');
 
-/** Whether each character of a text takes one column and stands for itself. */
 export const isNarrow = (text: string): boolean => narrow.test(text);
 
-/** Terminal columns that a text of one line takes; wide characters count two, combining marks none. Texts of ASCII and of our own marks, nearly all, are only measured by length. */
+/** Measures one line in terminal columns. Wide characters count as two and combining marks as zero. */
 export const widthOf = (text: string): number => isNarrow(text) ? text.length : stringWidth(text);
 
-/** The characters of a text as a person counts them, so that nothing is cut inside of one. */
 export const graphemesOf = (text: string): string[] => ascii.test(text)
 	? [...text]
 	: Array.from(segmenter.segment(text), ({segment}) => segment);
 
-/** The longest start of a text that fits so many columns. */
+/** Returns the longest prefix that fits in `columns`. */
 export const headOf = (text: Shown, columns: number): Shown => {
 	if (ascii.test(text)) {
 		return text.slice(0, Math.max(0, columns)) as Shown;
@@ -40,7 +38,7 @@ export const headOf = (text: Shown, columns: number): Shown => {
 	return head as Shown;
 };
 
-/** The longest end of a text that fits so many columns. */
+/** Returns the longest suffix that fits in `columns`. */
 export const tailOf = (text: Shown, columns: number): Shown => {
 	const graphemes = graphemesOf(text);
 	let start = graphemes.length;
@@ -57,7 +55,7 @@ export const tailOf = (text: Shown, columns: number): Shown => {
 	return graphemes.slice(start).join('') as Shown;
 };
 
-/** Cuts a text that is wider than so many columns and marks the cut with `…` at its end. */
+/** Truncates text to `columns` and ends it with `…`. */
 export const cut = (text: Shown, columns: number): Shown => {
 	if (widthOf(text) <= columns) {
 		return text;
@@ -66,7 +64,7 @@ export const cut = (text: Shown, columns: number): Shown => {
 	return columns < 1 ? words('') : joinShown([headOf(text, columns - 1), ellipsis]);
 };
 
-/** Cuts the middle out of a text that is wider than so many columns: crumbs and paths say most at their two ends. */
+/** Keeps both ends, which are the most informative parts of paths and breadcrumbs. */
 export const cutMiddle = (text: Shown, columns: number): Shown => {
 	if (widthOf(text) <= columns) {
 		return text;
@@ -80,7 +78,7 @@ export const cutMiddle = (text: Shown, columns: number): Shown => {
 	return joinShown([head, ellipsis, tailOf(text, columns - 1 - widthOf(head))]);
 };
 
-/** A text of exactly so many columns: padded with spaces, or cut with `…`. A wide character that does not fit leaves one more space. */
+/** Pads or truncates text to exactly `columns`. A wide character that does not fit is replaced by padding. */
 export const fit = (text: Shown, columns: number, align: 'left' | 'right' = 'left'): Shown => {
 	const shortened = cut(text, columns);
 	const padding = repeatShown(space, columns - widthOf(shortened));
