@@ -16,7 +16,7 @@ import {onListVerb} from '../../state/short-list.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {said, type SaidModel} from '../../state/text-model.ts';
 
-/** What was saved before helm-triage changed something: of one release, or of all of this cluster (null). */
+/** A null `release` lists the backups of all releases in the cluster. */
 type BackupsState = {
 	readonly kind: 'backups';
 	readonly release: ReleaseName | null;
@@ -24,30 +24,28 @@ type BackupsState = {
 	readonly position: ListPosition;
 };
 
-/** Rows of the list: titles stand above it, what the cursor is on below. */
+/** Reserves rows for the headings and the details of the selected backup. */
 const listRows = (height: number): number => Math.max(height - 7, 1);
 
-/** The backup under the cursor; null when there is none. */
 const backupAtCursor = ({listed, position}: BackupsState): OwnBackup | null => listed.value?.[position.cursor] ?? null;
 
-/** Why a backup cannot be put back; null where a plan can say whether it can. */
+/** Returns null if the backup may be restorable. The undo plan makes the final check. */
 const whyNotPutBack = ({plan}: OwnBackup): string | null => {
 	if (plan === null) {
-		return 'what it was made for cannot be read; its files are still there';
+		return 'the saved plan is unreadable, but the backup files still exist';
 	}
 
-	return plan.writes.length === 0 ? 'Helm wrote: nothing takes back what it applied, the only way is forward' : null;
+	return plan.writes.length === 0 ? 'Helm applied this change; use an upgrade or rollback instead' : null;
 };
 
-/** Keys of a list of backups. */
 const backupsBindings = (state: BackupsState): readonly Binding[] => {
 	const backup = backupAtCursor(state);
-	const nothing = backup === null ? 'there is no backup under the cursor' : null;
+	const nothing = backup === null ? 'no backup is selected' : null;
 	const why = backup === null ? nothing : whyNotPutBack(backup);
 	return [
 		...moving,
-		bind('open', {hint: why === null ? 'plan' : false, label: 'plan to put it back, as far as helm-triage wrote over it', unavailable: why}),
-		bind('copy', {hint: nothing === null ? 'copy its id' : false, label: 'copy the id of the backup', unavailable: nothing}),
+		bind('open', {hint: why === null ? 'preview' : false, label: 'plan to restore what helm-triage changed', unavailable: why}),
+		bind('copy', {hint: nothing === null ? 'copy ID' : false, label: 'copy the backup ID', unavailable: nothing}),
 		bind('reload'),
 		bind('back', {hint: true}),
 	];
@@ -59,7 +57,6 @@ const reading = ({release}: BackupsState): EffectRequest => ({
 	use: 'list-backups', key: 'backups', mode: 'latest', input: {release},
 });
 
-/** Putting the backup under the cursor back, where it is one that can be. */
 const putBack = (state: BackupsState): Intent | null => {
 	const backup = backupAtCursor(state);
 	const release = backup?.plan?.release ?? null;
@@ -77,7 +74,6 @@ const onVerb = (state: BackupsState, verb: Verb, {height}: Surroundings): Next =
 		: next({...state, position: moved});
 };
 
-/** What happens to a list of backups. */
 const updateBackups = (state: BackupsState, event: ScreenEvent, surroundings: Surroundings): Next => {
 	switch (event.kind) {
 		case 'opened':
@@ -90,7 +86,7 @@ const updateBackups = (state: BackupsState, event: ScreenEvent, surroundings: Su
 				return next(state);
 			}
 
-			// The cursor stays on its backup when another one was made meanwhile.
+			// Keep the same backup selected if new ones were added.
 			const chosen = backupAtCursor(state)?.id ?? null;
 			const listed = follow(state.listed, event.event.report, surroundings.now);
 			const at = chosen === null ? -1 : listed.value?.findIndex(({id}) => id === chosen) ?? -1;
@@ -114,7 +110,7 @@ const updateBackups = (state: BackupsState, event: ScreenEvent, surroundings: Su
 
 export type BackupRowModel = {
 	readonly when: string;
-	/** Empty where the list is of one release. */
+	/** Displayed only when the list covers all releases. */
 	readonly release: string;
 	readonly action: string;
 	readonly ended: string;
@@ -128,10 +124,10 @@ export type ListModel = {
 	readonly kind: 'list';
 	readonly title: string;
 	readonly where: string;
-	/** Whether rows say which release they are of. */
+	/** Whether to display the release column. */
 	readonly many: boolean;
 	readonly rows: readonly BackupRowModel[];
-	/** What is known of the backup under the cursor. */
+	/** Details of the selected backup. */
 	readonly detail: readonly string[];
 };
 
@@ -144,15 +140,15 @@ const endTone = (end: string | null): Tone => end === 'succeeded' ? 'fine' : (en
 const putBackWords = (backup: OwnBackup): string => {
 	const {plan} = backup;
 	if (plan === null) {
-		return 'by hand: its plan is unreadable';
+		return 'manually: plan is unreadable';
 	}
 
 	if (plan.writes.length === 0) {
-		return 'no: Helm wrote';
+		return 'no: applied by Helm';
 	}
 
-	// Helm took the records away, and they alone come back.
-	return plan.action === 'uninstall' ? 'the records alone' : `${counted(plan.writes.length, 'write')} of ours`;
+	// Undoing an uninstall restores the release records but not the resources.
+	return plan.action === 'uninstall' ? 'release records only' : `yes: ${counted(plan.writes.length, 'write')}`;
 };
 
 const rowModel = (backup: OwnBackup, now: number, current: boolean): BackupRowModel => {
@@ -161,7 +157,7 @@ const rowModel = (backup: OwnBackup, now: number, current: boolean): BackupRowMo
 		when: act === null ? unknown : ago(Date.parse(act.began), now, 'sentence'),
 		release: plan === null ? unknown : `${plan.release.namespace}/${plan.release.name}`,
 		action: plan?.action ?? unknown,
-		ended: act === null ? unknown : act.result ?? 'cut off',
+		ended: act === null ? unknown : act.result ?? 'interrupted',
 		tone: act === null ? 'quiet' : endTone(act.result),
 		putBack: putBackWords(backup),
 		open: whyNotPutBack(backup) === null,
@@ -171,7 +167,6 @@ const rowModel = (backup: OwnBackup, now: number, current: boolean): BackupRowMo
 
 const sentence = (text: string): string => `${text}${text.endsWith('.') ? '' : '.'}`;
 
-/** Writes that are named; the rest is counted. */
 const most = 3;
 
 const writesIn = ({writes}: SavedPlan): string => [
@@ -184,25 +179,23 @@ const detailOf = (backup: OwnBackup): readonly string[] => {
 	const why = whyNotPutBack(backup);
 	return [
 		`${id}: ${counted(records, 'record')} saved${plan === null || plan.writes.length === 0 ? '' : `; then ${writesIn(plan)}`}`,
-		act === null ? 'The journal of this machine says nothing of it.' : `${act.began}${act.person === null ? '' : ` by ${act.person}`}: ${actEnd(act)}${act.about === null ? '' : `, ${act.about}`}`,
-		why === null ? 'Its plan says whether it can be put back: only while the records are as they were left.' : sentence(`It cannot be put back: ${why}`),
+		act === null ? 'The local journal has no entry for this backup.' : `${act.began}${act.person === null ? '' : ` by ${act.person}`}: ${actEnd(act)}${act.about === null ? '' : `, ${act.about}`}`,
+		why === null ? 'It can be restored only if the release records have not changed since the action.' : sentence(`Cannot restore: ${why}`),
 	];
 };
 
-/** Where the list stands, for one that is longer than the screen. */
 const whereOf = ({position}: BackupsState, count: number, rows: number): string => count <= rows ? counted(count, 'backup') : `${position.cursor + 1} of ${count} backups`;
 
-/** A list of backups as it is drawn. */
 const selectBackups = (state: BackupsState, {now, height}: Pick<Surroundings, 'now' | 'height'>): BackupsModel => {
 	const {listed: {value, problem}, release, position} = state;
 	if (value === null) {
-		return {kind: 'backups', body: problem === null ? said('Reading what was saved …') : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'backups', body: problem === null ? said('Loading backups …') : said(problem.message, 'bad', problem.hint)};
 	}
 
-	const whose = release?.name ?? 'any release of this cluster';
+	const whose = release?.name ?? 'any release in this cluster';
 
 	if (value.length === 0) {
-		return {kind: 'backups', body: said(`Nothing to undo: helm-triage has not changed ${whose} from this machine.`, 'plain', 'Every action saves all records of its release first; they are listed here then.')};
+		return {kind: 'backups', body: said(`Nothing to undo: helm-triage has not changed ${whose} from this machine.`, 'plain', 'Every action backs up the release records first. Those backups appear here.')};
 	}
 
 	const rows = listRows(height);
@@ -211,7 +204,7 @@ const selectBackups = (state: BackupsState, {now, height}: Pick<Surroundings, 'n
 		kind: 'backups',
 		body: {
 			kind: 'list',
-			title: `Saved before helm-triage changed ${release === null ? 'something in this cluster' : whose}`,
+			title: `Backups of ${release === null ? 'all releases in this cluster' : whose}`,
 			where: whereOf(state, value.length, rows),
 			many: release === null,
 			rows: value.slice(position.top, position.top + rows).map((backup, index) => rowModel(backup, now, position.top + index === position.cursor)),
@@ -227,6 +220,6 @@ export const backupsScreen: Screen<BackupsState, BackupsModel, Pick<BackupsState
 	update: updateBackups,
 	select: selectBackups,
 	bindings: backupsBindings,
-	helpTitle: () => 'what was saved',
+	helpTitle: () => 'backups',
 	header: ({release, listed}) => ({crumbs: [...release === null ? [] : releaseCrumbs(release), 'undo'], loading: listed}),
 };

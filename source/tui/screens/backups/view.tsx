@@ -14,14 +14,14 @@ import type {BackupRowModel, BackupsModel, ListModel} from './model.ts';
 type Row = ShownModel<BackupRowModel>;
 
 const titles = {
-	when: words('WHEN'), release: words('RELEASE'), action: words('BEFORE'), ended: words('ENDED'), putBack: words('CAN BE PUT BACK'),
+	when: words('WHEN'), release: words('RELEASE'), action: words('ACTION'), ended: words('RESULT'), putBack: words('RESTORABLE'),
 } as const;
 
 type Column = keyof typeof titles;
 
 const toneOf = (row: Row, column: Column): Piece['tone'] => column === 'ended' ? row.tone : (column === 'putBack' && !row.open ? 'quiet' : 'plain');
 
-/** One line of the table, each column as wide as its widest cell, but the last. */
+/** Pads every cell except the last to its column width. */
 const tableLine = (columns: readonly Column[], widths: ReadonlyMap<Column, number>, cell: (column: Column) => Piece): Piece[] => columns.flatMap((column, index): Piece[] => {
 	const {text, tone} = cell(column);
 	return index === columns.length - 1 ? [piece(text, tone)] : [piece(fit(text, widths.get(column)!), tone), gap(2)];
@@ -40,14 +40,12 @@ const listLines = (model: ShownModel<ListModel>, columns: number, glyphs: Glyphs
 	];
 };
 
-/** Composes the list, and below it what is known of the backup under the cursor. */
 const backupsBody = (model: ShownModel<ListModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const top = [spread([gap(1), piece(model.title, 'strong')], [piece(model.where, 'quiet'), gap(1)], columns), ...listLines(model, columns, glyphs)];
 	const detail = model.detail.flatMap(text => paragraph(text, columns, {hanging: 3, tone: 'quiet'}));
 	return [...top, blankLine, ...detail].slice(0, height);
 };
 
-/** What was saved before something was changed, and whether it can be put back. */
 export const BackupsView = ({model: {body}, columns, height}: ViewProperties<BackupsModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	return body.kind === 'said'

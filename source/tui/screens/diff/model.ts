@@ -14,32 +14,29 @@ import {emptyPane, search, selectPane, type TextPane, withLines} from '../../sta
 import {onTextVerb} from '../../state/text-screen.ts';
 import {toldTones} from '../../state/told-tones.ts';
 
-/** Two revisions of a release side by side. */
 type DiffState = {
 	readonly kind: 'diff';
 	readonly release: ReleaseName;
-	/** As it was read when they were chosen: revisions are written once. */
+	/** The history at the time of selection. It needs no refresh because the content of a revision does not change. */
 	readonly history: History;
 	readonly before: number;
 	readonly after: number;
-	/** Whether values are compared with the chart's defaults. */
+	/** Whether the compared values include chart defaults. */
 	readonly computed: boolean;
 	readonly text: Loading<DiffText>;
 	readonly pane: TextPane;
 };
 
-/** What differs, line by line; one line that says so where nothing does. */
 const diffLines = ({text: {value}, computed}: DiffState): readonly ToldLine[] => {
 	if (value === null) {
 		return [];
 	}
 
-	return value.lines.length > 0 ? value.lines : [{text: `Both store the same: chart, ${computed ? 'computed' : 'given'} values, manifest and hooks.`, role: 'good', change: false}];
+	return value.lines.length > 0 ? value.lines : [{text: `No differences in chart, ${computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`, role: 'good', change: false}];
 };
 
-/** Keys of two revisions side by side. */
 const diffBindings = ({computed, text}: DiffState): readonly Binding[] => {
-	const unavailable = text.value === null ? 'there is no text to read here' : null;
+	const unavailable = text.value === null ? 'the diff has not loaded' : null;
 	return [
 		...moving,
 		bind('next', {hint: 'next', label: 'next difference', unavailable}),
@@ -47,7 +44,7 @@ const diffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 		bind('filter', {hint: 'search', label: 'search the text', unavailable}),
 		bind('next-match', {unavailable}),
 		bind('previous-match', {unavailable}),
-		bind('all', {hint: computed ? 'given values' : 'computed values', label: computed ? 'compare the given values alone' : 'compare computed values, chart defaults included', unavailable}),
+		bind('all', {hint: computed ? 'user values' : 'computed values', label: computed ? 'compare user-supplied values only' : 'compare computed values, including chart defaults', unavailable}),
 		bind('wrap', {hint: true, unavailable}),
 		bind('left', {unavailable}),
 		bind('right', {unavailable}),
@@ -72,7 +69,6 @@ const onVerb = (state: DiffState, verb: Verb, surroundings: Surroundings): Next 
 	return next(turned, [reading(turned)]);
 };
 
-/** What happens to two revisions side by side. */
 const updateDiff = (state: DiffState, event: ScreenEvent, surroundings: Surroundings): Next => {
 	switch (event.kind) {
 		case 'opened': {
@@ -104,7 +100,6 @@ const updateDiff = (state: DiffState, event: ScreenEvent, surroundings: Surround
 
 type DiffModel = {readonly kind: 'diff'; readonly body: TextModel | SaidModel};
 
-/** Two revisions as they are drawn. */
 const selectDiff = (state: DiffState, surroundings: Surroundings): DiffModel => {
 	const {before, after, text: {value, problem, progress, busy}, pane} = state;
 	const what = `${progress?.what ?? 'comparing two revisions'} …`;
@@ -117,7 +112,7 @@ const selectDiff = (state: DiffState, surroundings: Surroundings): DiffModel => 
 		kind: 'diff',
 		body: {
 			kind: 'text',
-			title: `Revision ${before} (-) against ${after} (+)`,
+			title: `Revision ${before} (-) vs. revision ${after} (+)`,
 			where: busy ? what : model.where,
 			aside: value.summary,
 			pane: model,
@@ -133,6 +128,6 @@ export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' 
 	update: updateDiff,
 	select: selectDiff,
 	bindings: diffBindings,
-	helpTitle: () => 'two revisions',
-	header: ({release, before, after, text}) => ({crumbs: releaseCrumbs(release), title: toned(`${before} against ${after}`, 'accent'), loading: text}),
+	helpTitle: () => 'revision diff',
+	header: ({release, before, after, text}) => ({crumbs: releaseCrumbs(release), title: toned(`revision ${before} vs. ${after}`, 'accent'), loading: text}),
 };

@@ -7,12 +7,11 @@ const runKeys = (state: GroupState): readonly Binding[] => {
 	const waiting = whyNotLeave(state);
 	return [
 		...busy ? [bind('stop', {hint: state.stopping ? false : 'stop', label: 'stop before the next release'})] : [],
-		bind('reload', {hint: busy ? false : (problem === null ? 'rehearse again' : 'go on with what is left'), label: 'rehearse again: go on with what is left', unavailable: waiting}),
+		bind('reload', {hint: busy ? false : (problem === null ? 'replan' : 'resume'), label: 'replan the remaining releases', unavailable: waiting}),
 		bind('back', {hint: !busy, unavailable: waiting}),
 	];
 };
 
-/** Keys of a group, and of its run. */
 export const groupBindings = (state: GroupState): readonly Binding[] => {
 	if (hasStarted(state)) {
 		return runKeys(state);
@@ -21,15 +20,15 @@ export const groupBindings = (state: GroupState): readonly Binding[] => {
 	const why = whyNotRun(state);
 	const reason = reasonInHand(state);
 	const line = lineAtCursor(state);
-	const busy = state.plan.busy ? 'it is being rehearsed' : null;
+	const busy = state.plan.busy ? 'planning is in progress' : null;
 	return [
 		...moving,
-		bind('run', {hint: why === null, label: 'run the group: asks for how many releases there are, and where', unavailable: why}),
-		bind('open', {hint: 'its plan', label: 'open the plan of the release under the cursor', unavailable: line === null || line.kind === 'note' || line.member.plan === null ? 'the cursor is on no release with a plan' : null}),
-		bind('acknowledge', {hint: reason !== null, unavailable: reason === null ? 'the cursor is on no stop that can be acknowledged' : null}),
+		bind('run', {hint: why === null, label: 'run the plan (asks for the release count and location)', unavailable: why}),
+		bind('open', {hint: 'open plan', label: 'open the plan for the selected release', unavailable: line === null || line.kind === 'note' || line.member.plan === null ? 'select a release that has a plan' : null}),
+		bind('acknowledge', {hint: reason !== null, unavailable: reason === null ? 'select a blocker that can be acknowledged' : null}),
 		...toggleBindings(state, blockersOf(state)),
-		bind('dependents', {hint: state.withDependents ? 'without dependents' : true, label: state.withDependents ? 'leave out what depends on these releases' : undefined, unavailable: busy}),
-		bind('reload', {hint: 'rehearse again', label: 'rehearse again'}),
+		bind('dependents', {hint: state.withDependents ? 'without dependents' : true, label: state.withDependents ? 'exclude dependent releases' : undefined, unavailable: busy}),
+		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),
 	];
 };

@@ -12,7 +12,7 @@ export const groupScreen: Screen<GroupState, GroupModel, Pick<GroupState, 'goal'
 	update: updateGroup,
 	select: selectGroup,
 	bindings: groupBindings,
-	helpTitle: ({startedAt}) => startedAt === null ? 'a group of releases' : 'the run of a group',
+	helpTitle: ({startedAt}) => startedAt === null ? 'group plan' : 'group progress',
 	header: ({goal, plan}) => ({crumbs: ['group'], title: toned(`${getGroupSupport(goal.kind).verb.base} a group`, 'accent'), loading: plan}),
 	busyReason: whyNotLeave,
 };

@@ -21,7 +21,7 @@ const verdictOf = ({skip, reasons}: GroupMember): {readonly verdict: string; rea
 		return {verdict: 'skipped', tone: 'quiet'};
 	}
 
-	return standingReasons({reasons}).length > 0 ? {verdict: 'stop', tone: 'bad'} : {verdict: 'go', tone: 'fine'};
+	return standingReasons({reasons}).length > 0 ? {verdict: 'blocked', tone: 'bad'} : {verdict: 'go', tone: 'fine'};
 };
 
 const lineModel = (line: GroupLine, plan: GroupPlan, current: boolean): PlanLineModel => {
@@ -51,10 +51,10 @@ const detailOf = (line: GroupLine | undefined): readonly string[] => {
 	switch (line?.kind) {
 		case 'member': {
 			const {release, skip, plan, named} = line.member;
-			const taken = named ? [] : ['It was taken in since it depends on one that was marked.'];
+			const taken = named ? [] : ['Included because it depends on a marked release.'];
 			return skip === null
-				? [...taken, ...plan === null ? [] : [`${release}: ${tellPlanned(plan.objects)}. Enter opens its plan.`]]
-				: [...taken, `${release} has nothing left to do: ${skip}.`];
+				? [...taken, ...plan === null ? [] : [`${release}: ${tellPlanned(plan.objects)}. Press Enter to open its plan.`]]
+				: [...taken, `${release} is skipped: ${skip}.`];
 		}
 
 		case 'reason': {
@@ -71,12 +71,12 @@ const detailOf = (line: GroupLine | undefined): readonly string[] => {
 const headOf = (plan: GroupPlan): Verdict => {
 	const left = leftIn(plan);
 	if (left.length === 0) {
-		return {glyph: 'fine', tone: 'fine', text: 'nothing is left to do'};
+		return {glyph: 'fine', tone: 'fine', text: 'nothing left to do'};
 	}
 
 	if (plan.verdict === 'stop') {
 		const stopped = left.filter(({reasons}) => standingReasons({reasons}).length > 0).length;
-		return {glyph: 'broken', tone: 'bad', text: `STOP, for ${counted(stopped, 'release')} of ${left.length}`};
+		return {glyph: 'broken', tone: 'bad', text: `STOP, ${stopped} of ${counted(left.length, 'release')} blocked`};
 	}
 
 	return goVerdict(left.flatMap(({reasons}) => reasons).length, plan.unavailable);
@@ -103,5 +103,4 @@ const bodyOf = (state: GroupState, surroundings: Surroundings): GroupModel['body
 	return plan.problem !== null || plan.value === null ? saidOfRehearsal(plan) : selectPlanned(state, plan.value, surroundings);
 };
 
-/** A group, or its run, as it is drawn. */
 export const selectGroup = (state: GroupState, surroundings: Surroundings): GroupModel => ({kind: 'group', body: bodyOf(state, surroundings)});

@@ -5,24 +5,24 @@ import type {StopReason} from '../../../core/plan/types.ts';
 import type {GroupAsked, ReleaseName} from '../../state/effect.ts';
 import {takenFields} from '../../state/taken-fields.ts';
 
-/** An action on several releases: rehearsed, planned as one, run, and what came of each. */
+/** The state of an action that is planned and run on several releases together. */
 export type GroupState = FlowState<GroupPlan, GroupOutcome, GroupAsked['acknowledge'][number]> & {
 	readonly kind: 'group';
 	readonly releases: readonly ReleaseName[];
 	readonly withDependents: boolean;
-	/** The revisions that were shown first: a second rehearsal keeps to them, or it would go on from what was done here. */
+	/** The target revisions of the first plan. Replanning reuses them so that a release is not rolled back twice. */
 	readonly chosen: ReadonlyMap<string, number>;
-	/** Whether the person asked it to stop; the run itself says so only when it gets on. */
+	/** Whether the user requested a stop. The run reports it only after the current release finishes. */
 	readonly stopping: boolean;
 };
 
-/** A line of the plan that the cursor can be on. */
+/** A selectable line of a group plan. */
 export type GroupLine =
 	| {readonly kind: 'member'; readonly member: GroupMember; readonly number: number}
 	| {readonly kind: 'reason'; readonly member: GroupMember; readonly reason: StopReason}
 	| {readonly kind: 'note'; readonly note: string};
 
-/** The lines of a group in the order in which they are drawn: each release with what speaks against it, then what else to know. */
+/** Lists the lines in display order: each release with its blockers, then the notes. */
 export const groupLines = ({members, notes}: GroupPlan): readonly GroupLine[] => [
 	...members.flatMap((member, index): readonly GroupLine[] => [
 		{kind: 'member', member, number: index + 1},
@@ -31,10 +31,9 @@ export const groupLines = ({members, notes}: GroupPlan): readonly GroupLine[] =>
 	...notes.map((note): GroupLine => ({kind: 'note', note})),
 ];
 
-/** The line under the cursor; null without a plan. */
 export const lineAtCursor = ({plan, cursor}: GroupState): GroupLine | null => plan.value === null ? null : groupLines(plan.value)[cursor] ?? null;
 
-/** The stop that `a` acknowledges: the one under the cursor, or the only one of the release under it. */
+/** Returns the selected blocker, or the only blocker of the selected release that can still be acknowledged. */
 export const reasonInHand = (state: GroupState): {readonly release: string; readonly code: string} | null => {
 	const line = lineAtCursor(state);
 	if (line === null || line.kind === 'note') {
@@ -48,30 +47,28 @@ export const reasonInHand = (state: GroupState): {readonly release: string; read
 
 export const blockersOf = ({plan}: GroupState): readonly StopReason[] => plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
 
-/** How many fields of others the group takes. */
+/** Counts the fields that the group takes over from other field managers. */
 export const takenIn = ({members}: GroupPlan): number => members.flatMap(({plan}) => plan === null ? [] : takenFields(plan)).length;
 
-/** Why the group cannot be run now; null when it can. */
 export const whyNotRun = (state: GroupState): string | null => {
 	const plan = state.plan.value;
 	if (plan === null || state.plan.busy) {
-		return 'it is still being rehearsed';
+		return 'planning is in progress';
 	}
 
 	if (hasStarted(state)) {
-		return 'it was run already; rehearse again with ctrl-r, which goes on with what is left';
+		return 'this plan has already run; press ctrl-r to replan the remaining releases';
 	}
 
 	if (leftIn(plan).length === 0) {
-		return 'nothing is left to do';
+		return 'there is nothing left to do';
 	}
 
 	if (plan.unavailable !== null) {
 		return plan.unavailable.message;
 	}
 
-	return plan.verdict === 'stop' ? 'the rehearsal says stop; the reasons stand below their releases' : null;
+	return plan.verdict === 'stop' ? 'preflight failed; see the blockers under each release' : null;
 };
 
-/** Why this screen cannot be left while its group runs; null when it can. */
-export const whyNotLeave = ({run}: GroupState): string | null => run.busy ? 'the group is being carried out; ctrl-c stops it between two releases' : null;
+export const whyNotLeave = ({run}: GroupState): string | null => run.busy ? 'the plan is running; press ctrl-c to stop after the current release' : null;

@@ -29,7 +29,6 @@ const planEffect = ({goal, releases, withDependents, acknowledged, chosen}: Grou
 	},
 });
 
-/** What must be typed before a group is run. */
 const confirmation = (plan: GroupPlan): Question => {
 	const {action, context, owners, confirm, where} = plan;
 	const taken = takenIn(plan);
@@ -37,8 +36,8 @@ const confirmation = (plan: GroupPlan): Question => {
 		id: 'confirm',
 		title: `${where}: ${getGroupSupport(action).verb.base}`,
 		lines: [
-			...taken === 0 ? [] : [`${counted(taken, 'field')} of others ${taken === 1 ? 'is' : 'are'} taken by force.`],
-			`${context === null ? '' : 'This context is protected: type its name first. '}Type how many there are, and where: ${confirm}`,
+			...taken === 0 ? [] : [`Takes ownership of ${counted(taken, 'field')} from other field managers.`],
+			`${context === null ? '' : 'This context is protected: type its name first. '}To confirm, type: ${confirm}`,
 		],
 		steps: confirmSteps(context, owners, {prompt: 'releases:', expected: confirm}),
 	};
@@ -47,7 +46,7 @@ const confirmation = (plan: GroupPlan): Question => {
 const stopping: Question = {
 	id: 'stop',
 	title: 'Stop before the next release?',
-	lines: ['The one that is being done comes to its end; none is left half done.', 'Without an answer the group goes on; Escape closes this.'],
+	lines: ['The current release will finish first.', 'The run continues until you confirm. Press Escape to dismiss.'],
 	steps: [{prompt: 'Type stop:', expected: 'stop'}],
 };
 
@@ -55,10 +54,10 @@ const acknowledge = (state: GroupState): Next => {
 	const reason = reasonInHand(state);
 	return reason === null
 		? next(state)
-		: replan(flow, {...state, acknowledged: [...state.acknowledged, reason]}, `Acknowledged for ${reason.release}: ${reason.code}. The rehearsal is done again.`);
+		: replan(flow, {...state, acknowledged: [...state.acknowledged, reason]}, `Acknowledged ${reason.code} for ${reason.release}. Replanning.`);
 };
 
-/** The plan of one release, whole, as it would be alone. */
+/** Opens the standalone plan for the selected release. */
 const openMember = (state: GroupState): Next => {
 	const line = lineAtCursor(state);
 	if (line === null || line.kind === 'note' || line.member.plan === null) {
@@ -86,7 +85,7 @@ const onVerb = (state: GroupState, verb: Verb): Next => {
 
 		case 'dependents': {
 			const turned = {...state, withDependents: !state.withDependents};
-			return restart(flow, turned, turned.withDependents ? 'Rehearsed again with what depends on them.' : 'Rehearsed again without what depends on them.');
+			return restart(flow, turned, turned.withDependents ? 'Replanning with dependent releases.' : 'Replanning without dependent releases.');
 		}
 
 		case 'stop': {
@@ -99,10 +98,10 @@ const onVerb = (state: GroupState, verb: Verb): Next => {
 	}
 };
 
-/** A plan starts with the cursor on what stops it, else on its first release. */
+/** Selects the first unacknowledged blocker, or else the first release. */
 const cursorFor = (plan: GroupPlan): number => Math.max(groupLines(plan).findIndex(line => line.kind === 'reason' && !line.reason.acknowledged), 0);
 
-/** Adds the revisions of releases that have none yet. */
+/** Records the target revision of each release that does not have one yet. */
 const chosenIn = (chosen: GroupState['chosen'], plan: GroupPlan | null): GroupState['chosen'] => new Map([
 	...(plan?.members ?? []).flatMap(({release, to}) => to === null ? [] : [[release, to] as const]),
 	...chosen,
@@ -145,7 +144,7 @@ const flow: Flow<GroupState, GroupPlan> = {
 			}
 
 			case 'answer': {
-				return event.question === 'stop' ? ask({...state, stopping: true}, {kind: 'stop', key: 'run'}, {kind: 'flash', tone: 'said', text: 'Nothing further is begun.'}) : next(state);
+				return event.question === 'stop' ? ask({...state, stopping: true}, {kind: 'stop', key: 'run'}, {kind: 'flash', tone: 'said', text: 'No more releases will be started.'}) : next(state);
 			}
 
 			case 'changed': {

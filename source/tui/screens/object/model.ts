@@ -14,14 +14,14 @@ import {emptyPane, search, selectPane, showLine, type TextPane, withLines} from 
 import {onTextVerb} from '../../state/text-screen.ts';
 import {toldTones} from '../../state/told-tones.ts';
 
-/** A line as it stands on screen: what is stored and what is live beside each other, or below each other where there is no room. */
+/** A line of the YAML diff. `beside` is the live side in the split layout and null in the unified layout. */
 type YamlLine = {
 	readonly text: string;
 	readonly beside: string | null;
 	readonly tone: Tone;
 	/** Whether a difference begins here. */
 	readonly change: boolean;
-	/** The row that it is made of, so that a place is found again in the other layout. */
+	/** The index of the source row, used to keep the cursor position when the layout changes. */
 	readonly row: number;
 };
 
@@ -35,7 +35,10 @@ const tones = {
 	same: {stored: 'plain', live: 'plain'}, differs: {stored: toldTones.before, live: toldTones.after}, harmless: {stored: 'quiet', live: 'quiet'},
 } as const;
 
-/** Rows that follow each other and are alike: what they store is told before what is live. */
+/**
+ * Groups consecutive rows with the same diff marker, so that the unified layout can list stored lines before live
+ * lines.
+ */
 const groupsOf = (rows: readonly SideRow[]): ReadonlyArray<{readonly first: number; readonly rows: readonly SideRow[]}> => {
 	const groups: Array<{readonly first: number; readonly rows: SideRow[]}> = [];
 	for (const [index, row] of rows.entries()) {
@@ -66,14 +69,13 @@ const beside = (rows: readonly SideRow[], first: number): readonly YamlLine[] =>
 	text: marked(row, 'stored') ?? '', beside: marked(row, 'live') ?? '', tone: tones[row.mark].live, change: row.mark === 'differs' && index === 0, row: first + index,
 }));
 
-/** An object's rows as lines; wide, both sides stand beside each other. */
 const yamlLines = (rows: readonly SideRow[], wide: boolean): readonly YamlLine[] => groupsOf(rows).flatMap(group => wide ? beside(group.rows, group.first) : below(group.rows, group.first));
 
-/** One object of a comparison, whole: stored beside live. */
+/** The state of the screen that compares the stored and live YAML of one resource. */
 type ObjectState = {
 	readonly kind: 'object';
 	readonly release: ReleaseName;
-	/** The revision whose manifest stores it. */
+	/** The revision whose manifest contains the resource. */
 	readonly revision: number | null;
 	readonly object: ObjectDrift;
 	readonly text: Loading<ObjectText>;
@@ -81,13 +83,10 @@ type ObjectState = {
 	readonly pane: TextPane;
 };
 
-/** Columns from which both sides stand beside each other. */
 const wideFrom = 120;
 
-/** Whether both sides stand beside each other. */
 const isWide = ({size}: Surroundings): boolean => size.columns >= wideFrom;
 
-/** Keys of a whole object. */
 const objectBindings: readonly Binding[] = [
 	...moving,
 	bind('next', {hint: 'next', label: 'next difference'}),
@@ -103,16 +102,15 @@ const objectBindings: readonly Binding[] = [
 
 type Next = Outcome<ObjectState>;
 
-/** Lays the rows out for the terminal as it is now; the cursor stays on its row. */
+/** Lays out the diff for the current terminal width and keeps the cursor on the same row. */
 const laidOut = (state: ObjectState, surroundings: Surroundings): ObjectState => {
 	const wide = isWide(surroundings);
 	const lines = yamlLines(state.text.value?.rows ?? [], wide);
 	const row = state.lines[state.pane.cursor ?? 0]?.row ?? 0;
-	const pane: TextPane = withLines(state.pane, lines.map(({text}) => text), {keep: true, beside: wide ? lines.map(({beside}) => beside ?? '') : null});
+	const pane: TextPane = withLines(state.pane, lines.map(({text}) => text), {keep: true, beside: wide ? lines.map(line => line.beside ?? '') : null});
 	return {...state, lines, pane: showLine(pane, Math.max(lines.findIndex(line => line.row >= row), 0), textRoom(surroundings))};
 };
 
-/** What happens to a whole object. */
 const updateObject = (state: ObjectState, event: ScreenEvent, surroundings: Surroundings): Next => {
 	switch (event.kind) {
 		case 'opened': {
@@ -152,22 +150,21 @@ type ObjectModel = {readonly kind: 'object'; readonly body: TextModel | SaidMode
 
 const titleOf = ({object: {state, changes, address}}: ObjectState): string => {
 	const fields = changes.filter(({path}) => path.length > 0).length;
-	return `${address}: ${fields === 0 ? (state === 'equal' ? 'live equals stored' : state) : `${counted(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`;
+	return `${address}: ${fields === 0 ? (state === 'equal' ? 'no drift' : state) : `${counted(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`;
 };
 
 const asideOf = ({revision}: ObjectState, surroundings: Surroundings): string => {
-	const stored = revision === null ? 'stored' : `stored in ${revision}`;
+	const stored = revision === null ? 'stored' : `revision ${revision}`;
 	return isWide(surroundings)
-		// As wide as the side that it stands above.
-		? `${` ${stored}: - differs, < harmless`.padEnd(halfOf(textRoom(surroundings).columns) + 4)}live, without managedFields: + differs, > harmless`
-		: `- ${stored} + live: differs · < ${stored} > live: harmless`;
+		// Pad the left legend to the width of the left pane.
+		? `${` ${stored}: - differs, < ignored`.padEnd(halfOf(textRoom(surroundings).columns) + 4)}live, without managedFields: + differs, > ignored`
+		: `- ${stored} + live: differs · < ${stored} > live: ignored`;
 };
 
-/** A whole object as it is drawn. */
 const selectObject = (state: ObjectState, surroundings: Surroundings): ObjectModel => {
 	const {text: {value, problem}, lines, pane} = state;
 	if (value === null) {
-		return {kind: 'object', body: problem === null ? said('Printing the object …') : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'object', body: problem === null ? said('Formatting the resource …') : said(problem.message, 'bad', problem.hint)};
 	}
 
 	const model = selectPane(pane, textRoom(surroundings));
@@ -191,6 +188,6 @@ export const objectScreen: Screen<ObjectState, ObjectModel, Pick<ObjectState, 'r
 	update: updateObject,
 	select: selectObject,
 	bindings: () => objectBindings,
-	helpTitle: () => 'a whole object',
+	helpTitle: () => 'resource YAML',
 	header: ({release, object}) => ({crumbs: [...releaseCrumbs(release), object.address]}),
 };

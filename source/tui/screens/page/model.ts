@@ -10,42 +10,37 @@ import {emptyPane, type PaneModel, type PaneRoom, readOn, search, selectPane, ty
 
 const section = (title: string, ...texts: readonly string[]): readonly Toned[] => [toned(''), toned(title, 'strong'), ...texts.map(text => toned(text))];
 
-/** The title of a row's page. */
 const pageTitle = (id: RuleId): string => rows.find(row => row.id === id)?.title ?? id;
 
-/** A page of the runbook, line by line. */
 const pageText = (id: RuleId, note: TeamNote | null): readonly Toned[] => {
 	const row = rows.find(candidate => candidate.id === id);
 	if (row === undefined) {
-		return [toned(`The runbook has no row ${id}.`, 'attention')];
+		return [toned(`The runbook has no rule ${id}.`, 'attention')];
 	}
 
 	const {meaning, impact, evidence, safe, dangerous, sources} = row.words;
 	return [
 		toned(row.id, 'quiet'),
-		...note === null ? [] : section('From your team', ...noteLines(note)),
-		...section('What it means', meaning),
-		...section('What it does', impact),
-		...section('What to look for', evidence),
-		...section('What is safe', safe),
-		...section('What is dangerous', dangerous),
-		...section('Where this is from', ...sources),
+		...note === null ? [] : section('Team notes', ...noteLines(note)),
+		...section('Meaning', meaning),
+		...section('Impact', impact),
+		...section('Evidence', evidence),
+		...section('Options', safe),
+		...section('Avoid', dangerous),
+		...section('Sources', ...sources),
 	];
 };
 
-/** A page of the runbook. */
 type PageState = {readonly kind: 'page'; readonly row: RuleId; readonly note: TeamNote | null; readonly pane: TextPane};
 
-/** Opens the page of a row, with what the team has to say on it. */
 const initialPage = (row: RuleId, note: TeamNote | null): PageState => ({kind: 'page', row, note, pane: withText({...emptyPane, wrap: true}, pageText(row, note).map(({text}) => text).join('\n'))});
 
-/** Columns beyond which prose is hard to read. */
+/** Longer lines are hard to read. */
 const readable = 120;
 
-/** Room of a page: its title and an empty line stand above it, two columns and an edge beside it. */
+/** Reserves two rows for the title and three columns for the margins. */
 const pageRoom = ({height, size}: Surroundings): PaneRoom => ({height: Math.max(height - 2, 1), columns: Math.min(size.columns, readable) - 3});
 
-/** Keys of a page of the runbook. */
 const pageBindings: readonly Binding[] = [
 	...moving,
 	bind('filter', {hint: 'search', label: 'search the page'}),
@@ -55,7 +50,6 @@ const pageBindings: readonly Binding[] = [
 	bind('back', {hint: true}),
 ];
 
-/** What happens to a page of the runbook. */
 const updatePage = (state: PageState, event: ScreenEvent, surroundings: Surroundings): Outcome<PageState> => {
 	const room = pageRoom(surroundings);
 	if (event.kind === 'filtered') {
@@ -84,7 +78,6 @@ const updatePage = (state: PageState, event: ScreenEvent, surroundings: Surround
 
 export type PageModel = {readonly kind: 'page'; readonly title: string; readonly where: string; readonly pane: PaneModel; readonly tones: readonly Tone[]};
 
-/** A page of the runbook as it is drawn. */
 const selectPage = ({row, note, pane}: PageState, surroundings: Surroundings): PageModel => {
 	const model = selectPane(pane, pageRoom(surroundings));
 	return {
@@ -97,6 +90,6 @@ export const pageScreen: Screen<PageState, PageModel, Pick<PageState, 'row'>> = 
 	update: updatePage,
 	select: selectPage,
 	bindings: () => pageBindings,
-	helpTitle: () => 'a runbook page',
+	helpTitle: () => 'runbook',
 	header: () => ({crumbs: ['runbook']}),
 };

@@ -6,7 +6,6 @@ import {paneLines} from '../../components/text-pane.ts';
 import {useGlyphs} from '../../theme/context.ts';
 import type {PageModel} from './model.ts';
 
-/** A page of the runbook. */
 export const PageView = ({model, columns, height}: ViewProperties<PageModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	const head = spread([gap(1), piece(model.title, 'strong')], [piece(model.where, 'quiet'), gap(1)], columns);

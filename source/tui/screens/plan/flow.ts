@@ -42,7 +42,7 @@ const togglesOf = ({goal}: FlowState, blockers: readonly StopReason[]): readonly
 export const toggleBindings = (state: FlowState, blockers: readonly StopReason[]): readonly Binding[] => togglesOf(state, blockers).map(({verb, hint, label, unavailable = null}) => bind(verb, {
 	hint: unavailable === null && hint,
 	label,
-	unavailable: unavailable ?? (state.plan.busy ? 'it is being rehearsed' : null),
+	unavailable: unavailable ?? (state.plan.busy ? 'planning is in progress' : null),
 }));
 
 export const replan = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, message?: string): Outcome<S> => next(state, [flow.plan(state)], message === undefined ? [] : [{kind: 'flash', tone: 'said', text: message}]);
@@ -54,7 +54,9 @@ export const askToConfirm = <S extends FlowState<P>, P>(flow: Flow<S, P>, state:
 	? next(state)
 	: ask(state, {kind: 'ask', question: flow.confirmation(state.plan.value, state.goal)});
 
-/** What a report of a run makes of its screen: one that was refused was never started, and one that ended may have changed `releases`. */
+/**
+ * Applies a run event to the screen. A rejected run returns to the plan; a finished run marks `releases` as changed.
+ */
 export const followRun = <T, S extends FlowState<unknown, T>>(state: S, report: EffectReport<T>, now: number, releases: readonly ReleaseName[]): Outcome<S> => {
 	if (report.kind === 'refused') {
 		return ask({...state, startedAt: null}, {kind: 'flash', tone: 'wrong', text: report.problem.message});

@@ -12,7 +12,7 @@ export const planScreen: Screen<PlanState, PlanModel, Pick<PlanState, 'release' 
 	update: updatePlan,
 	select: selectPlan,
 	bindings: planBindings,
-	helpTitle: ({startedAt}) => startedAt === null ? 'a plan' : 'a run',
+	helpTitle: ({startedAt}) => startedAt === null ? 'plan' : 'action progress',
 	header: ({release, goal, plan}) => ({crumbs: releaseCrumbs(release), title: toned(describeRequest(goal, release.name, plan.value).label, 'accent'), loading: plan}),
 	busyReason: whyNotLeave,
 };

@@ -33,9 +33,9 @@ export type PlanLineModel =
 export type PlannedModel = RehearsedModel & {
 	readonly where: string;
 	readonly lines: readonly PlanLineModel[];
-	/** What happens to how many objects, and which hooks run. Null for a group. */
+	/** A summary of the resource changes and hooks. Null for a group. */
 	readonly counts: string | null;
-	/** Why the line under the cursor stands there. */
+	/** Details of the selected line. */
 	readonly detail: readonly string[];
 };
 
@@ -50,9 +50,9 @@ const changes: Readonly<Record<PlannedObject['change'], {readonly word: string; 
 	unknown: {word: 'unknown', tone: 'attention'},
 };
 
-const refusedChange = {word: 'refused', tone: 'bad'} as const;
+const refusedChange = {word: 'rejected', tone: 'bad'} as const;
 
-/** What stands there and what is wanted are told apart by their marks; the colours are no traffic lights. */
+/** Old and new values avoid red and green, which would suggest bad and good. Their markers distinguish them. */
 const fieldTones: Readonly<Record<ToldRole, Tone>> = {
 	good: 'fine', attention: 'attention', bad: 'bad', quiet: 'quiet', strong: 'strong', before: 'progress', after: 'accent', plain: 'plain',
 };
@@ -62,7 +62,7 @@ const lineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 		case 'reason': {
 			const {acknowledged, code, message, object} = line.reason;
 			return {
-				kind: 'reason', tone: acknowledged ? 'quiet' : 'bad', mark: acknowledged ? 'acknowledged' : 'stop', text: `${code}: ${object === null ? '' : `${object}: `}${message}`, object, current,
+				kind: 'reason', tone: acknowledged ? 'quiet' : 'bad', mark: acknowledged ? 'acknowledged' : 'blocker', text: `${code}: ${object === null ? '' : `${object}: `}${message}`, object, current,
 			};
 		}
 
@@ -102,12 +102,12 @@ const detailOf = (line: PlanLine | undefined): readonly string[] => {
 
 		case 'object': {
 			const {address, why, owner, refusal} = line.object;
-			return [`${address}: ${why}`, ...refusal === null ? [] : [refusal.message], ...owner === null ? [] : [`belongs to ${owner}`]];
+			return [`${address}: ${why}`, ...refusal === null ? [] : [refusal.message], ...owner === null ? [] : [`owned by ${owner}`]];
 		}
 
 		case 'step': {
 			const {effect, precondition, reverse} = line.step;
-			return [`does: ${effect}`, `undo: ${reverse}`, `needs: ${precondition}`];
+			return [`effect: ${effect}`, `undo: ${reverse}`, `requires: ${precondition}`];
 		}
 
 		case 'field':
@@ -127,23 +127,22 @@ const countsOf = (plan: Plan): string => {
 	if (policy === null) {
 		const written = steps.flatMap(({patch}) => patch === null ? [] : [patch.subject]);
 		const live = written.filter(subject => subject === 'object').length;
-		return `${live === 0 ? 'no object is touched' : `${counted(live, 'live object')} written`}; ${plural(written.length - live, 'record')} written`;
+		return `${live === 0 ? 'no resources changed' : `${counted(live, 'live resource')} changed`}; ${plural(written.length - live, 'release record')} written`;
 	}
 
 	const taken = takenFields(plan).length;
 	return [
 		tellPlanned(objects),
-		...taken === 0 ? [] : [`${counted(taken, 'field')} taken by force`],
-		`hooks ${hooks.length === 0 ? 'none' : hooks.join(', ')}`,
+		...taken === 0 ? [] : [`${counted(taken, 'field conflict')} forced`],
+		`hooks: ${hooks.length === 0 ? 'none' : hooks.join(', ')}`,
 		...prunes.length === 0 ? [] : [`${plural(prunes.length, 'record')} deleted`],
 	].join(' '.repeat(3));
 };
 
 const verdictOf = ({verdict, reasons, unavailable}: Plan): Verdict => verdict === 'stop'
-	? {glyph: 'broken', tone: 'bad', text: `STOP, for ${plural(reasons.filter(({acknowledged}) => !acknowledged).length, 'reason')}`}
+	? {glyph: 'broken', tone: 'bad', text: `STOP, ${plural(reasons.filter(({acknowledged}) => !acknowledged).length, 'blocker')}`}
 	: goVerdict(reasons.length, unavailable);
 
-/** What the plan does to which revision. */
 const deedOf = (goal: ActionRequest, plan: Plan): string => getAction(goal.kind).describePlan(plan).heading ?? `${describeRequest(goal, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
 
 const selectPlanned = (state: PlanState, plan: ToldPlan, {now}: Surroundings): PlannedModel => {
@@ -167,5 +166,4 @@ const bodyOf = (state: PlanState, surroundings: Surroundings): PlanModel['body']
 	return plan.problem !== null || plan.value === null ? saidOfRehearsal(plan) : selectPlanned(state, plan.value, surroundings);
 };
 
-/** A plan, or its run, as it is drawn. */
 export const selectPlan = (state: PlanState, surroundings: Surroundings): PlanModel => ({kind: 'plan', body: bodyOf(state, surroundings)});

@@ -12,14 +12,14 @@ import {told, type ToldLine} from '../../../core/print/told.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {Word} from '../../state/word.ts';
 
-/** An action on a release: rehearsed, planned, run, and what came of it. */
+/** The state of an action that is planned and run on one release. */
 export type PlanState = FlowState<ToldPlan, ActionOutcome, string> & {
 	readonly kind: 'plan';
 	readonly release: ReleaseName;
 	readonly word: Word | null;
 };
 
-/** A line of the plan that the cursor can be on. */
+/** A selectable line of a plan. */
 export type PlanLine =
 	| {readonly kind: 'reason'; readonly reason: StopReason}
 	| {readonly kind: 'object'; readonly object: PlannedObject}
@@ -27,7 +27,7 @@ export type PlanLine =
 	| {readonly kind: 'step'; readonly step: PlanStep; readonly number: number}
 	| {readonly kind: 'note'; readonly note: string};
 
-/** What a write of ours changes: a line for each field of the record, and a changed manifest line by line. */
+/** Lists the changes of a direct write: one line per field, or a line diff for a manifest. */
 const writeLines = ({patch}: PlanStep, lines: ToldPlan['told']): readonly PlanLine[] => patch === null
 	? []
 	: [
@@ -38,10 +38,10 @@ const writeLines = ({patch}: PlanStep, lines: ToldPlan['told']): readonly PlanLi
 		}),
 	];
 
-/** The step that does what the plan is for: Helm's, or our first write. */
+/** Whether the step applies the change, either by running Helm or as the first direct write. */
 export const isDeed = ({id}: PlanStep): boolean => id === 'run' || id === 'write';
 
-/** The lines of a plan in the order in which they are drawn: why it stops, what it changes with each field, what it does, what else to know. Objects that stay as they are wanted are counted, not listed. */
+/** Lists the lines in display order: blockers, resource changes, steps and notes. Unchanged resources are omitted. */
 export const planLines = ({
 	reasons, objects, told: lines, steps, notes, unavailable, policy, method, action,
 }: ToldPlan): readonly PlanLine[] => [
@@ -56,33 +56,31 @@ export const planLines = ({
 	...notes.map(note => ({kind: 'note' as const, note})),
 ];
 
-/** Whether Helm is what a plan runs; else every write is ours. */
+/** False for plans that write to the Kubernetes API directly. */
 export const runsHelm = (plan: Pick<Plan, 'steps'> | null): boolean => plan?.steps.some(({id}) => id === 'run') === true;
 
-/** Why this screen cannot be left while its plan runs; null when it can. */
 export const whyNotLeave = ({run, plan}: PlanState): string | null => {
 	if (!run.busy) {
 		return null;
 	}
 
-	return runsHelm(plan.value) ? 'Helm is running; ctrl-c interrupts it' : 'the plan is being carried out, which takes moments';
+	return runsHelm(plan.value) ? 'Helm is running; press ctrl-c to interrupt it' : 'the plan is running and will finish shortly';
 };
 
-/** The backup that an undo of this run puts back; null where it wrote nothing that could be. */
+/** Returns null if the run made no changes that can be undone. */
 export const undoOf = ({run: {value, busy}}: PlanState): string | null => {
 	if (value === null || busy) {
 		return null;
 	}
 
-	// The records that an uninstall took away can be put back, though Helm took them.
+	// Release records deleted by `helm uninstall` can also be restored.
 	const isOurs = 'written' in value ? value.written.length > 0 : value.plan.action === 'uninstall' && value.plan.prunes.length > 0 && value.after !== null;
 	return isOurs ? value.backupId : null;
 };
 
-/** The line under the cursor; null without a plan. */
 export const lineAtCursor = (state: PlanState): PlanLine | null => state.plan.value === null ? null : planLines(state.plan.value)[state.cursor] ?? null;
 
-/** The stop that `a` acknowledges: the one under the cursor, else the only one there is. */
+/** Returns the selected blocker, or the only one that can still be acknowledged. */
 export const reasonInHand = (state: PlanState): StopReason | null => {
 	const line = lineAtCursor(state);
 	const open = blockersOf(state).filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
@@ -95,20 +93,19 @@ export const reasonInHand = (state: PlanState): StopReason | null => {
 
 export const blockersOf = ({plan}: PlanState): readonly StopReason[] => plan.value?.reasons ?? [];
 
-/** Why the plan cannot be run now; null when it can. */
 export const whyNotRun = (state: PlanState): string | null => {
 	const plan = state.plan.value;
 	if (plan === null || state.plan.busy) {
-		return 'it is still being rehearsed';
+		return 'planning is in progress';
 	}
 
 	if (hasStarted(state)) {
-		return 'it was run already; rehearse again with ctrl-r';
+		return 'this plan has already run; press ctrl-r to replan';
 	}
 
 	if (plan.unavailable !== null) {
 		return plan.unavailable.message;
 	}
 
-	return plan.verdict === 'stop' ? 'the rehearsal says stop; the reasons stand above' : null;
+	return plan.verdict === 'stop' ? 'preflight failed; see the blockers above' : null;
 };

@@ -36,15 +36,14 @@ const planEffect = ({release, goal, acknowledged, word}: PlanState): EffectReque
 	},
 });
 
-const holderOf = ({owner}: PlannedField): string => owner?.words ?? owner?.manager ?? 'somebody';
+const holderOf = ({owner}: PlannedField): string => owner?.words ?? owner?.manager ?? 'an unknown field manager';
 
-/** How many fields a forced apply takes from whom, in one sentence; null where it takes none. */
+/** Describes the fields that `--force-conflicts` takes from other field managers. Returns null if there are none. */
 const takenWords = (plan: Pick<Plan, 'objects'>): string | null => {
 	const taken = takenFields(plan);
-	return taken.length === 0 ? null : `By force it takes ${counted(taken.length, 'field')} from ${joinAnd([...new Set(taken.map(field => holderOf(field)))])}.`;
+	return taken.length === 0 ? null : `Takes ownership of ${counted(taken.length, 'field')} from ${joinAnd([...new Set(taken.map(field => holderOf(field)))])}.`;
 };
 
-/** What must be typed before a plan is run. */
 const confirmation = (plan: Plan, goal: ActionRequest): Question => {
 	const {release, where} = plan;
 	const taken = takenWords(plan);
@@ -54,7 +53,7 @@ const confirmation = (plan: Plan, goal: ActionRequest): Question => {
 		title: `${where}: ${describeRequest(goal, release.name, plan).label}`,
 		lines: [
 			...taken === null ? [] : [taken],
-			context === null ? 'Type the name of the release.' : 'This context is protected: type its name, then the name of the release.',
+			context === null ? 'Type the release name to confirm.' : 'This context is protected: type its name, then the release name.',
 		],
 		steps: confirmSteps(context, ownersToName(plan), {prompt: 'release:', expected: release.name}),
 	};
@@ -63,7 +62,7 @@ const confirmation = (plan: Plan, goal: ActionRequest): Question => {
 const interruption = (plan: Plan): Question => ({
 	id: 'interrupt',
 	title: 'Interrupt Helm?',
-	lines: [`Helm gets no chance to finish: ${describeHelmRun(plan).interruptedDetail}.`, 'Without an answer it goes on; Escape closes this.'],
+	lines: [`Helm will not finish: ${describeHelmRun(plan).interruptedDetail}.`, 'Helm keeps running until you confirm. Press Escape to dismiss.'],
 	steps: [{prompt: 'Type interrupt:', expected: 'interrupt'}],
 });
 
@@ -71,7 +70,7 @@ const acknowledge = (state: PlanState): Next => {
 	const code = reasonInHand(state)?.acknowledge ?? null;
 	return code === null
 		? next(state)
-		: replan(flow, {...state, acknowledged: [...state.acknowledged, code]}, `Acknowledged: ${code}. The rehearsal is done again.`);
+		: replan(flow, {...state, acknowledged: [...state.acknowledged, code]}, `Acknowledged ${code}. Replanning.`);
 };
 
 const askClientDead = (state: PlanState): Next => {
@@ -84,7 +83,10 @@ const copy = (state: PlanState): Next => {
 	return command === null ? next(state) : ask(state, copied(quoteCommand(command)));
 };
 
-/** Helm has ended while the records are watched: there is nothing to interrupt any more. Our own writes are never interrupted in between. */
+/**
+ * Asks for confirmation only if Helm may be running. Helm has exited by the watch phase, and direct writes are never
+ * interrupted midway.
+ */
 const stopRun = (state: PlanState): Next => {
 	const plan = state.plan.value;
 	return ask(state, plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan) ? {kind: 'stop', key: 'run'} : {kind: 'ask', question: interruption(plan)});
@@ -132,7 +134,7 @@ const onVerb = (state: PlanState, verb: Verb): Next => {
 	}
 };
 
-/** A plan starts with the cursor on what stops it, else on the step that does it. */
+/** Selects the first unacknowledged blocker, or else the step that applies the change. */
 const cursorFor = (plan: ToldPlan): number => {
 	const lines = planLines(plan);
 	const stop = lines.findIndex(line => line.kind === 'reason' && !line.reason.acknowledged);

@@ -19,22 +19,21 @@ export type ReleaseModel = {
 };
 
 const labels: Readonly<Record<Tab, string>> = {
-	decision: 'Decision', history: 'History', drift: 'Drift', live: 'Live', values: 'Values', manifest: 'Manifest', hooks: 'Hooks', record: 'Record',
+	decision: 'Triage', history: 'History', drift: 'Drift', live: 'Live', values: 'Values', manifest: 'Manifest', hooks: 'Hooks', record: 'Record',
 };
 
-/** The tabs, for the line below the header. */
 const selectTabs = (state: ReleaseState): readonly TabLabel[] => tabs.map(tab => ({digit: tabDigits[tab], label: labels[tab], current: tab === state.tab}));
 
 const unread = (state: ReleaseState): SaidModel => {
 	const {problem} = state.opened;
-	return problem === null ? said(`Reading the records of ${state.release.name} …`) : said(problem.message, 'bad', problem.hint);
+	return problem === null ? said(`Loading release ${state.release.name} …`) : said(problem.message, 'bad', problem.hint);
 };
 
 const which = (state: ReleaseState): string => {
 	const revision = chosenRevision(state);
 	const count = revisionsOf(state).length;
-	const place = state.history.cursor === 0 ? (count === 1 ? 'the only record' : 'the newest') : `${state.history.cursor} before the newest`;
-	return `revision ${revision?.revision ?? '·'}, ${place}`;
+	const place = state.history.cursor === 0 ? (count === 1 ? 'only revision' : 'latest') : `${state.history.cursor} before latest`;
+	return `revision ${revision?.revision ?? '·'} (${place})`;
 };
 
 const partTitles: Readonly<Record<PartTabName, string>> = {values: 'Values', manifest: 'Manifest', hooks: 'Hooks'};
@@ -42,7 +41,7 @@ const partTitles: Readonly<Record<PartTabName, string>> = {values: 'Values', man
 const selectPart = (state: ReleaseState, tab: PartTabName, surroundings: Surroundings): ReleaseModel['body'] => {
 	const {text, pane} = state[tab];
 	if (chosenRevision(state) === null) {
-		return said('No record of this release is left.', 'attention');
+		return said('This release has no release records.', 'attention');
 	}
 
 	if (text.problem !== null) {
@@ -50,21 +49,21 @@ const selectPart = (state: ReleaseState, tab: PartTabName, surroundings: Surroun
 	}
 
 	if (text.value === null) {
-		return said('Reading …');
+		return said('Loading …');
 	}
 
 	const title = tab === 'values' && state.computed ? 'Computed values' : partTitles[tab];
-	const aside = tab === 'values' ? (state.computed ? ': chart defaults included' : ': as given') : '';
+	const aside = tab === 'values' ? (state.computed ? ': chart defaults included' : ': user-supplied') : '';
 	const model = selectPane(pane, textRoom(surroundings));
 	return {
-		kind: 'text', title: `${title} of ${which(state)}${aside}`, where: text.busy ? 'reading …' : model.where, aside: null, pane: model, tones: null,
+		kind: 'text', title: `${title} of ${which(state)}${aside}`, where: text.busy ? 'loading …' : model.where, aside: null, pane: model, tones: null,
 	};
 };
 
 const selectRecord = (state: ReleaseState, surroundings: Surroundings): ReleaseModel['body'] => {
 	const revision = chosenRevision(state);
 	if (revision === null) {
-		return said('No record of this release is left.', 'attention');
+		return said('This release has no release records.', 'attention');
 	}
 
 	const room = textRoom(surroundings);
@@ -74,7 +73,6 @@ const selectRecord = (state: ReleaseState, surroundings: Surroundings): ReleaseM
 	};
 };
 
-/** An opened release as it is drawn. */
 export const selectRelease = (state: ReleaseState, surroundings: Surroundings): ReleaseModel => {
 	if (state.opened.value === null) {
 		return {kind: 'release', body: unread(state)};
@@ -108,7 +106,7 @@ const statusTones: Readonly<Record<string, Tone>> = {
 	deployed: 'fine', failed: 'bad', 'pending-install': 'bad', 'pending-upgrade': 'bad', 'pending-rollback': 'bad', uninstalling: 'bad', uninstalled: 'gone', unreadable: 'odd',
 };
 
-/** Revision and status of the newest record: as it was read, and before that as the list knew it. */
+/** Falls back to the data from the release list until the history has loaded. */
 const newestOf = ({opened, row}: ReleaseState): {readonly revision: number | null; readonly status: string | null} => {
 	const [newest] = opened.value?.history.revisions ?? [];
 	return newest === undefined
@@ -118,7 +116,7 @@ const newestOf = ({opened, row}: ReleaseState): {readonly revision: number | nul
 
 const headerTitle = (state: ReleaseState): Toned | null => {
 	const {revision, status} = newestOf(state);
-	return revision === null && status === null ? null : toned(`${revision ?? '·'} ${status ?? ''}`.trim(), statusTones[status ?? ''] ?? 'plain');
+	return revision === null && status === null ? null : toned(`revision ${revision ?? '·'}${status === null ? '' : `, ${status}`}`, statusTones[status ?? ''] ?? 'plain');
 };
 
 export const releaseScreen: Screen<ReleaseState, ReleaseModel, Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null}> = {
@@ -126,7 +124,7 @@ export const releaseScreen: Screen<ReleaseState, ReleaseModel, Pick<ReleaseState
 	update: updateRelease,
 	select: selectRelease,
 	bindings: releaseBindings,
-	helpTitle: ({tab}) => `a release, ${tab}`,
+	helpTitle: ({tab}) => `${labels[tab]} tab`,
 	header: state => ({crumbs: releaseCrumbs(state.release), title: headerTitle(state), loading: state.opened}),
 	tabs: selectTabs,
 };

@@ -8,10 +8,10 @@ const fact = (name: string, value: string | number | null): Toned => value === n
 const heading = (text: string): readonly Toned[] => [toned(''), toned(text, 'strong')];
 
 const reactions: Readonly<Record<HelmReaction, string>> = {
-	skips: 'skips this record: list and history do not show it',
+	skips: 'omits this record from helm list and helm history',
 	panics: 'crashes when it reads this record',
-	refuses: 'refuses to work with this record',
-	reads: 'reads this record all the same',
+	refuses: 'rejects this record',
+	reads: 'can still read this record',
 };
 
 const faultLines = ({message, layer, offset, helm, hint}: Fault): readonly Toned[] => [
@@ -26,7 +26,7 @@ const objectLines = ({record: {object}, created}: Revision): readonly Toned[] =>
 	fact('object', `${object.kind} ${object.namespace === null ? '' : `${object.namespace}/`}${object.name}`),
 	...object.origin === null ? [] : [fact('read from', object.origin)],
 	fact('uid', object.uid),
-	fact('version', object.resourceVersion),
+	fact('resourceVersion', object.resourceVersion),
 	fact('created', created),
 	...Object.entries(object.labels).map(([name, value], index) => fact(index === 0 ? 'labels' : '', `${name}=${value}`)),
 	...object.writers.map(({manager, operation, time}) => fact('written by', `${manager}, ${operation}, ${time ?? 'time unknown'}`)),
@@ -37,7 +37,7 @@ const applyMethods: Readonly<Record<string, string>> = {ssa: 'server-side (ssa)'
 const bodyLines = ({record: {decoded}}: Revision): readonly Toned[] => {
 	const release = decoded?.release ?? null;
 	if (release === null) {
-		return decoded?.helm2 ? [...heading('Body'), toned('A record of Helm 2: its body is not read. Name, revision and status are from its labels.')] : [];
+		return decoded?.helm2 ? [...heading('Body'), toned('Helm 2 records are not decoded. The name, revision and status come from the labels.')] : [];
 	}
 
 	const {chart} = release;
@@ -51,16 +51,16 @@ const bodyLines = ({record: {decoded}}: Revision): readonly Toned[] => {
 		fact('last deployed', release.lastDeployed),
 		...release.deleted === null || release.deleted === '' ? [] : [fact('deleted', release.deleted)],
 		...release.rollbackRevision === null ? [] : [fact('rollback to', release.rollbackRevision)],
-		fact('applied', release.applyMethod === null ? 'client-side, as Helm 3 does' : applyMethods[release.applyMethod] ?? release.applyMethod),
+		fact('apply method', release.applyMethod === null ? 'client-side (as in Helm 3)' : applyMethods[release.applyMethod] ?? release.applyMethod),
 		fact('hooks', release.hooks.length),
 	];
 };
 
 const layerLines = ({record: {decoded}}: Revision): readonly Toned[] => decoded === null || decoded.layers.length === 0
 	? []
-	: [...heading('Layers, from the outside in'), ...decoded.layers.map(({layer, ok, bytes: size}) => toned(`${label(layer)}${ok ? 'ok' : 'broken'}${size === null ? '' : `${ok ? ' '.repeat(5) : ' '}${bytes(size)}`}`, ok ? 'plain' : 'bad'))];
+	: [...heading('Encoding layers (outermost first)'), ...decoded.layers.map(({layer, ok, bytes: size}) => toned(`${label(layer)}${ok ? 'ok' : 'broken'}${size === null ? '' : `${ok ? ' '.repeat(5) : ' '}${bytes(size)}`}`, ok ? 'plain' : 'bad'))];
 
-/** The API server's limit for the data of one object. */
+/** The API server's size limit for the data of a Secret or ConfigMap. */
 const limit = 1_048_576;
 
 const sizeLines = ({record: {decoded}}: Revision): readonly Toned[] => {
@@ -72,17 +72,17 @@ const sizeLines = ({record: {decoded}}: Revision): readonly Toned[] => {
 	const filled = Object.entries(parts).filter(([, size]) => size > 0).toSorted(([, a], [, b]) => b - a);
 	return [
 		...heading('Size'),
-		fact('stored', `${bytes(payload)}, ${percent(payload, limit)} of the 1 MiB that one object may hold`),
-		...json === null ? [] : [fact('unpacked', bytes(json))],
+		fact('stored', `${bytes(payload)}, ${percent(payload, limit)} of the 1 MiB limit`),
+		...json === null ? [] : [fact('uncompressed', bytes(json))],
 		...filled.map(([part, size]) => fact(`  ${part}`, `${bytes(size).padStart(9)}  ${percent(size, json ?? size).padStart(5)}`)),
 	];
 };
 
 const mismatchLines = ({mismatches}: Revision): readonly Toned[] => mismatches.length === 0
 	? []
-	: [...heading('Body, label and object do not agree'), ...mismatches.map(({field, body, label: said, object}) => toned(`${label(field)}body ${body ?? '·'}, label ${said ?? '·'}, object ${object ?? '·'}`, 'attention'))];
+	: [...heading('Mismatches between the body, labels and storage object'), ...mismatches.map(({field, body, label: said, object}) => toned(`${label(field)}body ${body ?? '·'}, label ${said ?? '·'}, object ${object ?? '·'}`, 'attention'))];
 
-/** Everything about one record, line by line; what is wrong with it first. */
+/** Builds the lines of the Record tab, starting with any decode error. */
 export const recordText = (revision: Revision): readonly Toned[] => [
 	...revision.fault === null ? [] : [...faultLines(revision.fault), toned('')],
 	...objectLines(revision),

@@ -10,29 +10,28 @@ import type {Surroundings} from '../../state/surroundings.ts';
 import {emptyPane, type TextPane} from '../../state/text-pane.ts';
 import type {Word} from '../../state/word.ts';
 
-/** A text tab: which revision and part its text is of, and where the person is in it. */
+/** The state of the Values, Manifest or Hooks tab. `of` identifies the revision and part that were loaded. */
 type PartTab = {readonly text: Loading<PartText>; readonly of: string | null; readonly pane: TextPane};
 
-/** An opened release. */
 export type ReleaseState = {
 	readonly kind: 'release';
 	readonly release: ReleaseName;
-	/** What the list knew, so that the header says something at once. */
+	/** The row from the release list, which fills the header while the release loads. */
 	readonly row: ReleaseRow | null;
 	readonly tab: Tab;
 	/** The revision to select once the history has loaded. */
 	readonly requestedRevision: number | null;
 	readonly opened: Loading<Opened>;
-	/** The person's word that the client of the lock is dead, with the reason. */
+	/** The user's confirmation that the Helm client of the pending revision is dead. */
 	readonly word: Word | null;
-	/** Which finding the decision tab is about, and the line of it under the cursor; null stands for the recommended way out. */
+	/** The indexes of the selected finding and line on the Triage tab. A null `line` selects the recommended option. */
 	readonly finding: number;
 	readonly line: number | null;
-	/** The revision under the cursor of the history; all other tabs show that one. Null until the person chose: the newest. */
+	/** The selected revision, which all other tabs display. It defaults to the latest. */
 	readonly history: ListPosition;
-	/** The number of the revision that was marked to be compared with another; null when none is. */
+	/** The revision number marked for comparison, if any. */
 	readonly marked: number | null;
-	/** What was done to it from this machine, oldest first; read when the history is first looked at. */
+	/** Audit entries from the local journal, oldest first. They load when the History tab is first opened. */
 	readonly acts: Loading<readonly Act[]>;
 	readonly computed: boolean;
 	readonly values: PartTab;
@@ -42,23 +41,22 @@ export type ReleaseState = {
 	readonly comparison: DriftTab;
 };
 
-/** A line of a comparison, and the place of its object among the blocks; null for what belongs to none. */
+/** A line of the Drift or Live tab. `block` is the index of the resource it belongs to, if any. */
 export type BlockLine = ToldLine & {readonly block: number | null};
 
-/** Objects in lines, and where the person is in them. */
 export type ObjectsText = {
 	readonly pane: TextPane;
 	readonly lines: readonly BlockLine[];
-	/** Whether all objects are unfolded, but those that were turned. */
+	/** Whether resources are expanded by default. */
 	readonly all: boolean;
-	/** Addresses of objects that are folded or unfolded unlike the others. */
+	/** The addresses of resources that the user expanded or collapsed individually. */
 	readonly turned: readonly string[];
 };
 
-/** What the tabs drift and live show: one comparison, and each of its texts. */
+/** The Drift and Live tabs share one drift check but scroll independently. */
 type DriftTab = {
 	readonly text: Loading<DriftText>;
-	/** Revision and method that were asked for; null before. */
+	/** Identifies the revision and method of the last request. Null before the first one. */
 	readonly of: string | null;
 	readonly server: boolean;
 	readonly drift: ObjectsText;
@@ -77,37 +75,30 @@ const noComparison: DriftTab = {
 	text: notLoaded, of: null, server: false, drift: noObjects, live: noObjects,
 };
 
-/** Opens a release on a tab. */
 export const initialRelease = (release: ReleaseName, row: ReleaseRow | null, tab: Tab): ReleaseState => ({
 	kind: 'release', release, row, tab, requestedRevision: null, opened: notLoaded, word: null, finding: 0, line: null, history: atTop, marked: null, acts: notLoaded, computed: false, values: noPart, manifest: noPart, hooks: noPart, record: {...emptyPane, wrap: true}, comparison: noComparison,
 });
 
-/** The tabs that show a part as text. */
 export type PartTabName = 'values' | 'manifest' | 'hooks';
 
-/** The tabs that show the comparison with live objects. */
 export type DriftTabName = 'drift' | 'live';
 
-/** Whether a tab shows the comparison with live objects. */
 export const isDriftTab = (tab: Tab): tab is DriftTabName => tab === 'drift' || tab === 'live';
 
-/** Whether a tab shows a part as text. */
 export const isPartTab = (tab: Tab): tab is PartTabName => ['values', 'manifest', 'hooks'].includes(tab);
 
-/** The part that a tab shows. */
 export const partOf = (state: ReleaseState, tab: PartTabName): PartName => tab === 'values' && state.computed ? 'all-values' : tab;
 
-/** Whether a lock is being watched: what the release was judged by before stands, and is judged again at the end. */
+/** Whether a pending release is being watched. The preliminary diagnosis is displayed until the watch ends. */
 export const isWatching = ({opened}: Pick<ReleaseState, 'opened'>): boolean => opened.busy && opened.value !== null && opened.progress?.what.startsWith(watching) === true;
 
-/** The records of the release, newest first; empty until they were read. */
+/** Returns the revisions, newest first, or an empty list until they have loaded. */
 export const revisionsOf = (state: ReleaseState): readonly Revision[] => state.opened.value?.history.revisions ?? [];
 
-/** The revision that all tabs are about. */
 export const chosenRevision = (state: ReleaseState): Revision | null => revisionsOf(state)[state.history.cursor] ?? null;
 
-/** Columns from which the state machine stands at the left of the history. */
+/** The terminal width at which the state diagram fits beside the history. */
 export const machineFrom = 150;
 
-/** Rows by which a page of the history moves: titles, and what stands below the records, take some. */
+/** Excludes the rows of the table header and the summary. */
 export const historyRows = ({height}: Surroundings): number => Math.max(height - 6, 1);

@@ -17,7 +17,6 @@ import {chosenRevision, historyRows, isDriftTab, isPartTab, isWatching, type Par
 
 type Next = Outcome<ReleaseState>;
 
-/** The text of the tab that is open; null where it has none. */
 const paneOf = (state: ReleaseState): TextPane | null => {
 	if (state.tab === 'record') {
 		return state.record;
@@ -43,13 +42,12 @@ const withPane = (state: ReleaseState, pane: TextPane): ReleaseState => {
 	return isPartTab(tab) ? {...state, [tab]: {...state[tab], pane}} : state;
 };
 
-/** Searches the text of the tab that is open. */
 const searchText = (state: ReleaseState, query: string, surroundings: Surroundings): ReleaseState => {
 	const pane = paneOf(state);
 	return pane === null ? state : withPane(state, search(pane, query, textRoom(surroundings)));
 };
 
-/** What a verb does on a text; null for one that is not about it. */
+/** Returns null if text tabs do not handle the command. */
 const onText = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
 	if (verb === 'next' || verb === 'previous') {
 		return choose(state, state.history.cursor + (verb === 'previous' ? 1 : -1), surroundings);
@@ -64,7 +62,6 @@ const onText = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Ne
 	return moved === null ? null : next(withPane(state, moved));
 };
 
-/** Takes a text in that was asked for. */
 const onPart = (state: ReleaseState, tab: PartTabName, event: Extract<EffectEvent, {use: 'read-part'}>, now: number): ReleaseState => {
 	const before = state[tab];
 	const text = follow(before.text, event.report, now);
@@ -81,7 +78,7 @@ const verbTabs: Readonly<Partial<Record<Verb, Tab>>> = {
 	'tab-decision': 'decision', 'tab-history': 'history', 'tab-drift': 'drift', 'tab-live': 'live', 'tab-values': 'values', 'tab-manifest': 'manifest', 'tab-hooks': 'hooks', 'tab-record': 'record',
 };
 
-/** What a verb does on the tab that is open; null for one that is not about it. */
+/** Returns null if the active tab does not handle the command. */
 const onTab = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
 	switch (state.tab) {
 		case 'decision': {
@@ -190,7 +187,6 @@ const onEffect = (state: ReleaseState, event: EffectEvent, surroundings: Surroun
 	}
 };
 
-/** What happens to an opened release. */
 export const updateRelease = (state: ReleaseState, event: ScreenEvent, surroundings: Surroundings): Next => {
 	switch (event.kind) {
 		case 'opened': {

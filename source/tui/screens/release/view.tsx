@@ -6,7 +6,6 @@ import {DecisionView} from './decision/view.tsx';
 import {HistoryView} from './history/view.tsx';
 import type {ReleaseModel} from './model.ts';
 
-/** An opened release, on the tab that is chosen. */
 export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
 		case 'decision': {

@@ -1,7 +1,6 @@
-/** Columns of the preview at the right of the list. */
 export const previewWidth = 46;
 
-/** Widths of the list's columns; null for one that has no room. */
+/** Column widths of the release list. Null hides a column that does not fit. */
 export type ReleaseColumns = {
 	/** Spaces between two columns. */
 	readonly gap: number;
@@ -14,16 +13,14 @@ export type ReleaseColumns = {
 	readonly writer: number | null;
 };
 
-/** The widest text of each column among the rows on screen; of releases, of all rows. */
+/** The widest cell of each column among the visible rows. `release` is measured across all rows. */
 export type Widest = Readonly<Record<'status' | 'release' | 'revision' | 'age' | 'chart' | 'app' | 'writer', number>>;
 
 const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
-/** Columns that a column takes at most, however long its texts are. */
 const most = {chart: 20, app: 10, writer: 12};
 const mostOnList = {chart: 16, app: 7, writer: 10};
 
-/** Columns that are left for what is wrong with a release: beside the preview, which says the rest, they are more. */
 const leastForWhat = {alone: 21, besidePreview: 30};
 
 type Room = {
@@ -33,7 +30,7 @@ type Room = {
 	readonly besidePreview: boolean;
 };
 
-/** Shares the room of a line out: what is wrong with a release comes before where its chart is from. */
+/** Allocates the column widths. The details column takes priority over chart, app and writer. */
 export const releaseColumns = ({columns, mark, besidePreview}: Room, widest: Widest): ReleaseColumns => {
 	const narrow = columns < 100;
 	const gap = narrow ? 1 : 2;
@@ -43,7 +40,7 @@ export const releaseColumns = ({columns, mark, besidePreview}: Room, widest: Wid
 	const age = clamp(widest.age, 3, 6);
 	const caps = besidePreview ? most : mostOnList;
 	const least = besidePreview ? leastForWhat.besidePreview : leastForWhat.alone;
-	// The cursor stands in three columns; the last gap is two wide.
+	// The cursor gutter takes three columns and the last gap takes two.
 	let room = columns - 3 - mark - 1 - status - release - revision - age - (3 * gap) - 2;
 	let full = narrow;
 	const take = (column: keyof typeof most): number | null => {

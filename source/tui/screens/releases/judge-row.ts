@@ -6,16 +6,15 @@ import {type Urgency, urgencyOf} from '../../../core/ledger/urgency.ts';
 import {duration} from '../../../core/text/times.ts';
 import type {Glyph} from '../../state/model.ts';
 
-/** In which number of the summary a release counts. */
+/** The category of a release in the summary line. `needs` means that it needs attention. */
 export type RowKind = 'needs' | 'running' | 'fine' | 'gone' | 'helm2';
 
-/** What the list says of a release at a glance. */
 export type RowVerdict = {readonly kind: RowKind; readonly glyph: Glyph; readonly status: string; readonly what: string};
 
-/** Descriptions that say no more than the status does (Helm's own texts, both majors). */
+/** Default descriptions in Helm 3 and 4 that add nothing to the status. */
 const plain = new Set(['Install complete', 'Upgrade complete', 'Preparing upgrade', 'Initial install underway', 'Uninstallation complete', 'Deletion in progress (or silently failed)']);
 
-/** A description without the words that status and name say already. */
+/** Removes text that only repeats the release name and status. */
 const shortDescription = (description: string | null): string => description === null || plain.has(description)
 	? ''
 	: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
@@ -25,7 +24,7 @@ const leftOf = ({created}: ReleaseRow, {now, staleAfter}: LockClock): string => 
 	return since === null || now === null ? '' : `, stale in ${duration(staleThreshold(staleAfter) - ((now - since) / 1000))}`;
 };
 
-const goodOf = ({lastGood}: ReleaseRow): string => lastGood === null ? '' : `last good ${lastGood}`;
+const goodOf = ({lastGood}: ReleaseRow): string => lastGood === null ? '' : `last good rev ${lastGood}`;
 
 const joined = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
 
@@ -42,7 +41,7 @@ const broken = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 	if (isPending(status)) {
 		const sure = isOverdue(millisecondsOf(row.created), clock) === true;
 		return {
-			kind: 'needs', glyph: sure ? 'broken' : 'attention', status, what: joined(sure ? 'cut off' : 'cut off, or still runs', goodOf(row)),
+			kind: 'needs', glyph: sure ? 'broken' : 'attention', status, what: joined(sure ? 'interrupted' : 'interrupted or still running', goodOf(row)),
 		};
 	}
 
@@ -53,7 +52,7 @@ const broken = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 	}
 
 	const [fault] = row.faults;
-	const what = fault?.message ?? (status === 'uninstalling' ? 'the uninstall did not end' : (said === '' ? `the newest record says ${status}` : said));
+	const what = fault?.message ?? (status === 'uninstalling' ? 'uninstall did not finish' : (said === '' ? `latest revision is ${status}` : said));
 	return {
 		kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what,
 	};
@@ -65,12 +64,13 @@ const kinds: Readonly<Record<Urgency, RowKind>> = {
 	broken: 'needs', running: 'running', fine: 'fine', gone: 'gone',
 };
 
-/** In which number of the summary a row counts: thousands are counted, so no words are made for it. */
+/** Categorizes a release without formatting any text, because this runs for thousands of rows. */
 export const kindOf = (row: ReleaseRow, clock: LockClock): RowKind => isHelm2(row) ? 'helm2' : kinds[urgencyOf(row, clock)];
 
 /**
-Judges a row by what the list knows: its newest record, the age of that by the server's clock, and faults. It claims nothing about live objects.
-*/
+ * Evaluates a release from its latest record, that record's age on the server clock, and decode errors. It does not
+ * check live resources.
+ */
 export const judgeRow = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
@@ -86,7 +86,7 @@ export const judgeRow = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 
 		case 'running': {
 			return {
-				kind: 'running', glyph: 'progress', status, what: status === 'uninstalling' ? 'may be running' : `may be running${leftOf(row, clock)}`,
+				kind: 'running', glyph: 'progress', status, what: status === 'uninstalling' ? 'may be in progress' : `may be in progress${leftOf(row, clock)}`,
 			};
 		}
 

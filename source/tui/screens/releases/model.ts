@@ -14,27 +14,26 @@ import {judgeRow, kindOf, type RowKind} from './judge-row.ts';
 import {initialReleases, listRows, noticesOf, previewFits, releaseKey, type ReleasesState} from './state.ts';
 import {clockOf, updateReleases} from './update.ts';
 
-/** Keys of the list of releases. */
 const releasesBindings = (state: ReleasesState): readonly Binding[] => {
-	const none = state.rows.length === 0 ? 'there is no release under the cursor' : null;
+	const none = state.rows.length === 0 ? 'no release is selected' : null;
 	const many = state.marked.size > 0;
-	const nothing = many ? null : 'nothing is filtered or marked, and this is the first screen';
+	const nothing = many ? null : 'there is no previous screen, filter or selection';
 	return [
 		...moving,
 		bind('open', {hint: many ? false : 'open', unavailable: none}),
 		bind('filter', {hint: 'filter', label: 'filter the releases'}),
 		bind('sort', {hint: many ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
-		bind('mark', {hint: 'mark', label: 'mark the release, to act on several as one group', unavailable: none}),
+		bind('mark', {hint: 'mark', label: 'mark the release for a group action', unavailable: none}),
 		...many
-			? listGroupActions().map(action => bind(action, {hint: `${action.group.verb.base} ${state.marked.size}`, label: `${action.group.verb.base} what is marked: rehearse it as one group`}))
-			: [bind('rollback', {hint: true, label: 'roll the release back: rehearse it and show the plan', unavailable: none})],
-		bind('undo', {label: 'what was saved in this cluster, and to put it back'}),
-		bind('reload', {hint: state.releases.problem === null ? false : 'try again'}),
-		bind('back', {hint: state.filter === '' ? (many ? 'no marks' : false) : 'no filter', label: state.filter === '' && many ? 'take all marks away' : 'drop the filter', unavailable: state.filter === '' ? nothing : null}),
+			? listGroupActions().map(action => bind(action, {hint: `${action.group.verb.base} ${state.marked.size}`, label: `${action.group.verb.base} the marked releases (opens a plan)`}))
+			: [bind('rollback', {hint: true, label: 'roll back the release (opens a plan)', unavailable: none})],
+		bind('undo', {label: 'list and restore backups for this cluster'}),
+		bind('reload', {hint: state.releases.problem === null ? false : 'retry'}),
+		bind('back', {hint: state.filter === '' ? (many ? 'unmark all' : false) : 'clear filter', label: state.filter === '' && many ? 'unmark all releases' : 'clear the filter', unavailable: state.filter === '' ? nothing : null}),
 	];
 };
 
-/** The decision about the release under the cursor, in short. */
+/** A short diagnosis of the selected release. */
 type PreviewModel = {
 	readonly glyph: Glyph | null;
 	readonly tone: Tone;
@@ -67,13 +66,12 @@ const aboutOf = (newest: Revision | undefined): string | null => {
 	return parts.length === 0 ? null : parts.join(', ');
 };
 
-/** What is drawn at the right of the list. */
 const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 	const opened = preview?.opened ?? null;
 	const triage = opened?.value?.triage ?? null;
 	if (triage === null) {
 		const problem = opened?.problem ?? null;
-		return problem === null ? said('Reading …', 'quiet') : said(problem.message, 'attention');
+		return problem === null ? said('Loading …', 'quiet') : said(problem.message, 'attention');
 	}
 
 	const about = aboutOf(opened?.value?.history.revisions[0]);
@@ -87,7 +85,7 @@ const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 		glyph,
 		tone: glyphTone[glyph],
 		title: finding.title,
-		confidence: finding.confidence === 'cannot-tell' ? 'cannot tell' : finding.confidence,
+		confidence: finding.confidence === 'cannot-tell' ? 'uncertain' : finding.confidence,
 		meaning: finding.meaning,
 		about,
 		recommended: triage.recommended?.title ?? null,
@@ -107,23 +105,23 @@ type RowModel = {
 	readonly app: string;
 	readonly writer: string;
 	readonly what: string;
-	/** Labels alone say this; the body was not read yet. */
+	/** Whether the row is based only on labels because its release record is not decoded yet. */
 	readonly unchecked: boolean;
 	readonly current: boolean;
-	/** Whether it is one of those that are acted on as one. */
+	/** Whether the release is marked for a group action. */
 	readonly marked: boolean;
 };
 
 export type ReleasesModel = {
 	readonly kind: 'releases';
 	readonly summary: readonly Toned[];
-	/** The filter and the order, where they are not the usual ones. */
+	/** The marked count, filter, sort order and scroll position, where they apply. */
 	readonly aside: string | null;
 	readonly notices: readonly string[];
 	readonly rows: readonly RowModel[];
-	/** Characters of the longest qualified name, for the width of its column. */
+	/** The length of the longest `NAMESPACE/NAME`, used to size its column. */
 	readonly widest: number;
-	/** Said in place of rows when there are none. */
+	/** The notice to display when there are no rows. */
 	readonly empty: {readonly title: string; readonly hint: string | null; readonly tone: Tone} | null;
 	readonly preview: PreviewModel | null;
 };
@@ -143,7 +141,7 @@ const rowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter}: Surrou
 		chart: row.chart === null ? '·' : `${row.chart}${row.chartVersion === null ? '' : `-${row.chartVersion}`}`,
 		app: row.appVersion ?? '·',
 		writer: row.writer ?? '·',
-		what: [verdict.what, ...unchecked ? ['by label'] : []].filter(part => part !== '').join(' · '),
+		what: [verdict.what, ...unchecked ? ['from labels'] : []].filter(part => part !== '').join(' · '),
 		unchecked,
 		current,
 		marked,
@@ -154,7 +152,10 @@ const count = (number: number, text: string, tone: Tone): readonly Toned[] => nu
 
 type Counts = {readonly ten: number; readonly kinds: Readonly<Partial<Record<RowKind, number>>>; readonly widest: number};
 
-/** What was counted of an order of rows, for ten seconds at most, since a lock gets old: a key press must not count thousands. */
+/**
+ * Avoids recounting thousands of rows on each key press. Entries expire within ten seconds because a pending release
+ * can become stale.
+ */
 const counted = new WeakMap<ReleasesState['order'], Counts>();
 
 const countsOf = ({rows, order}: ReleasesState, clock: LockClock): Counts => {
@@ -181,14 +182,14 @@ const countsOf = ({rows, order}: ReleasesState, clock: LockClock): Counts => {
 
 const summaryOf = ({rows}: ReleasesState, {kinds}: Counts, {size}: Surroundings): readonly Toned[] => {
 	const need = kinds.needs ?? 0;
-	const bodies = size.columns < 100 ? '' : ' by their records';
+	const bodies = size.columns < 100 ? '' : ' (per release records)';
 	return rows.length === 0
 		? []
 		: [
-			...need === 0 ? [toned('nothing needs you', 'fine')] : count(need, `${noun(need, 'needs', 'need')} you`, 'bad'),
-			...count(kinds.running ?? 0, 'may be running', 'progress'),
-			...count(kinds.fine ?? 0, `deployed${rows.some(row => row.newest.decoded === null) ? ' by label' : bodies}`, 'plain'),
-			...count(kinds.helm2 ?? 0, 'of Helm 2', 'odd'),
+			...need === 0 ? [toned('none need attention', 'fine')] : count(need, `${noun(need, 'needs', 'need')} attention`, 'bad'),
+			...count(kinds.running ?? 0, 'may be in progress', 'progress'),
+			...count(kinds.fine ?? 0, `deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : bodies}`, 'plain'),
+			...count(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
 			...count(kinds.gone ?? 0, 'uninstalled', 'quiet'),
 		];
 };
@@ -204,18 +205,18 @@ const emptyOf = (state: ReleasesState, {place, world}: Surroundings): ReleasesMo
 	}
 
 	if (value === null || busy) {
-		return {title: 'Reading the releases …', hint: null, tone: 'quiet'};
+		return {title: 'Loading releases …', hint: null, tone: 'quiet'};
 	}
 
 	if (state.filter !== '') {
-		return {title: `No release matches ${state.filter}.`, hint: 'Escape drops the filter.', tone: 'plain'};
+		return {title: `No release matches ${state.filter}.`, hint: 'Press Escape to clear the filter.', tone: 'plain'};
 	}
 
-	const where = world === 'folder' ? 'here' : (place.allNamespaces ? 'in any namespace that you may read' : `in namespace ${place.namespace}`);
-	return {title: `No release of Helm is ${where}.`, hint: value.listing.others === 0 ? null : `${thousands(value.listing.others)} other ${noun(value.listing.others, 'object')} ${noun(value.listing.others, 'was', 'were')} found.`, tone: 'plain'};
+	const where = world === 'folder' ? 'here' : (place.allNamespaces ? 'in any namespace that you can access' : `in namespace ${place.namespace}`);
+	return {title: `No Helm releases found ${where}.`, hint: value.listing.others === 0 ? null : `Found ${thousands(value.listing.others)} other ${noun(value.listing.others, 'resource')}.`, tone: 'plain'};
 };
 
-/** The list as it is drawn: the rows on screen alone. */
+/** Builds models for the visible rows only. */
 const selectReleases = (state: ReleasesState, surroundings: Surroundings): ReleasesModel => {
 	const {
 		height, size, now, staleAfter,
@@ -248,6 +249,6 @@ export const releasesScreen: Screen<ReleasesState, ReleasesModel, unknown> = {
 	update: updateReleases,
 	select: selectReleases,
 	bindings: releasesBindings,
-	helpTitle: () => 'the list of releases',
+	helpTitle: () => 'release list',
 	header: ({releases}, {world, place}) => ({crumbs: world === 'folder' ? [] : [place.allNamespaces ? 'all namespaces' : place.namespace], loading: releases}),
 };

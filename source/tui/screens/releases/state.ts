@@ -8,32 +8,34 @@ import {type Loading, notLoaded} from '../../state/loading.ts';
 import {atTop, type ListPosition} from '../../state/scroll.ts';
 import type {Size} from '../../state/size.ts';
 
-/** Orders of the list; the first is where it starts. */
+/** The first sort order is the default. */
 export const sorts = ['worst first', 'newest first', 'by name'] as const;
 
 type Sort = typeof sorts[number];
 
-/** The list of releases. */
 export type ReleasesState = {
 	readonly kind: 'releases';
 	readonly releases: Loading<Releases>;
-	/** Rows whose bodies are being read, and keys of those that could not be read: neither is asked for again. */
+	/** Rows whose records are loading, and the keys of those that failed to load. Neither is requested again. */
 	readonly asked: ReadonlyMap<string, ReleaseRow>;
 	readonly refused: ReadonlySet<string>;
-	/** All rows in order; what a body told stands in place of what labels alone did. */
+	/** All rows in sort order. Rows built from labels are replaced as their records are decoded. */
 	readonly sorted: readonly ReleaseRow[];
-	/** Stands for this order of rows: another one when rows came, went, moved or changed their standing, so that what was counted of them can be kept. */
+	/**
+	 * The cache key for the summary counts. The object is replaced when rows are added, removed, reordered or change
+	 * status.
+	 */
 	readonly order: {readonly sort: Sort; readonly filter: string};
-	/** Those that the filter lets through. */
+	/** The rows that match the filter. */
 	readonly rows: readonly ReleaseRow[];
 	readonly filter: string;
 	readonly sort: Sort;
 	readonly position: ListPosition;
-	/** Releases that are acted on as one, by their keys, in the order in which they were marked. */
+	/** The releases marked for a group action, in the order they were marked. */
 	readonly marked: ReadonlyMap<string, ReleaseName>;
-	/** The decision about the release under the cursor, where there is room to show it. */
+	/** The diagnosis of the selected release, loaded only if the preview pane fits. */
 	readonly preview: {readonly key: string; readonly opened: Loading<Opened>} | null;
-	/** Whether a world of one release has opened it already. */
+	/** Whether the first listing has completed, so that a single release is opened automatically only once. */
 	readonly landed: boolean;
 };
 
@@ -41,34 +43,31 @@ export const initialReleases: ReleasesState = {
 	kind: 'releases', releases: notLoaded, asked: new Map(), refused: new Set(), sorted: [], order: {sort: 'worst first', filter: ''}, rows: [], filter: '', sort: 'worst first', position: atTop, marked: new Map(), preview: null, landed: false,
 };
 
-/** Tells one release from another, however its rows move. */
+/** Identifies a release across refreshes and re-sorting. */
 export const releaseKey = ({namespace, name, driver}: ReleaseRow): string => `${driver}/${namespace ?? ''}/${name}`;
 
-/** Tells one state of a row's newest record from another. */
+/** Returns a key that changes whenever the latest release record changes. */
 export const rowKey = (row: ReleaseRow): string => stateKey(row.newest.object);
 
-/** Columns from which the decision about the release under the cursor stands at the right. */
 const previewFrom = 140;
 
-/** Whether the preview is drawn. */
 export const previewFits = ({columns}: Size): boolean => columns >= previewFrom;
 
-/** What could not be read, in words; at most two lines, the rest as a number. */
+/** Returns at most two lines of warnings about data that could not be read. */
 export const noticesOf = ({releases}: ReleasesState): readonly string[] => {
 	const listing = releases.value?.listing ?? null;
 	const narrowed = listing?.narrowedTo ?? null;
 	const problems = [
-		...releases.problem !== null && releases.value !== null ? [`Not read again: ${releases.problem.message}`] : [],
+		...releases.problem !== null && releases.value !== null ? [`Refresh failed: ${releases.problem.message}`] : [],
 		...listing === null ? [] : listing.unread.map(({message}) => message),
-		...narrowed === null ? [] : [`Only namespace ${narrowed} is shown: you may not list all namespaces.`],
+		...narrowed === null ? [] : [`Showing only namespace ${narrowed}: no permission to list all namespaces.`],
 	];
-	return problems.length > 2 ? [problems[0]!, `${problems.length - 1} more things could not be read.`] : problems;
+	return problems.length > 2 ? [problems[0]!, `${problems.length - 1} more read errors.`] : problems;
 };
 
-/** Lines above the first release: the summary, what could not be read, the titles of the columns. */
+/** Counts the summary line, the warnings and the column headings. */
 const linesAbove = (state: ReleasesState): number => 2 + noticesOf(state).length;
 
-/** Rows that the list has for releases. */
 export const listRows = (state: ReleasesState, height: number): number => Math.max(height - linesAbove(state), 1);
 
 const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
@@ -80,7 +79,6 @@ const byAge = (a: ReleaseRow, b: ReleaseRow): number => {
 	return difference === 0 ? byName(a, b) : difference;
 };
 
-/** Rows in the order that was chosen. */
 export const inOrder = (rows: readonly ReleaseRow[], sort: Sort, clock: LockClock): readonly ReleaseRow[] => {
 	switch (sort) {
 		case 'worst first': {
@@ -97,7 +95,7 @@ export const inOrder = (rows: readonly ReleaseRow[], sort: Sort, clock: LockCloc
 	}
 };
 
-/** Whether the order that was chosen may change when one row takes another's place: thousands are not sorted again for a body that says what its labels said. */
+/** Avoids re-sorting thousands of rows when a decoded record only confirms its labels. */
 export const movesBy = (before: ReleaseRow, after: ReleaseRow, sort: Sort, clock: LockClock): boolean => {
 	switch (sort) {
 		case 'worst first': {
@@ -114,7 +112,7 @@ export const movesBy = (before: ReleaseRow, after: ReleaseRow, sort: Sort, clock
 	}
 };
 
-/** Texts of rows, made once: a filter is typed letter by letter over thousands of them. */
+/** Caches the searchable text of each row, because the filter runs on every key press. */
 const texts = new WeakMap<ReleaseRow, string>();
 
 const textOf = (row: ReleaseRow): string => {
@@ -128,7 +126,6 @@ const textOf = (row: ReleaseRow): string => {
 	return text;
 };
 
-/** The rows that a filter lets through. */
 export const filtered = (rows: readonly ReleaseRow[], filter: string): readonly ReleaseRow[] => {
 	const wanted = filter.trim();
 	if (wanted === '') {

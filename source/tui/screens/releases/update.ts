@@ -12,20 +12,18 @@ import {lockClock, type ServerClock} from '../../state/server-clock.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {filtered, inOrder, listRows, movesBy, previewFits, releaseKey, type ReleasesState, rowKey, sorts} from './state.ts';
 
-/** The server's clock as the listing told it. */
 export const clockOf = ({releases}: ReleasesState, now: number): ServerClock => {
-	const listing = releases.value?.listing ?? null;
-	return {time: listing?.serverTime ?? null, floor: listing?.serverTimeIsFloor ?? true, at: releases.at ?? now};
+	const {serverTime = null, serverTimeIsFloor = true} = releases.value?.listing ?? {};
+	return {time: serverTime, floor: serverTimeIsFloor, at: releases.at ?? now};
 };
 
-/** The release under the cursor. */
 const rowAtCursor = (state: ReleasesState): ReleaseRow | null => state.rows[state.position.cursor] ?? null;
 
-/** Takes rows in, in the order that was chosen, and filters them (`among` those that can fit); the cursor stays on its release when that moves. */
+/** Stores the sorted rows and applies the filter to `candidates`. The cursor follows the selected release. */
 const placed = (state: ReleasesState, sorted: readonly ReleaseRow[], height: number, among = sorted): ReleasesState => {
 	const current = rowAtCursor(state);
 	const rows = filtered(among, state.filter);
-	// Until a person has moved the cursor it stays on the worst release, whichever that is.
+	// A cursor on the first row stays there, so that the most urgent release remains selected.
 	const stays = current === null || state.position.cursor === 0;
 	const key = stays ? '' : releaseKey(current);
 	const at = stays ? -1 : rows.findIndex(row => releaseKey(row) === key);
@@ -42,7 +40,7 @@ const sortedBy = (state: ReleasesState, rows: readonly ReleaseRow[], surrounding
 	return placed(state, inOrder(rows, state.sort, clock), surroundings.height);
 };
 
-/** Puts rows whose bodies were read in the place of what their labels told. */
+/** Replaces rows built from labels with rows built from decoded records. */
 const withBodies = (state: ReleasesState, read: readonly ReleaseRow[], surroundings: Surroundings): ReleasesState => {
 	const pairs = read.flatMap(row => {
 		const before = state.asked.get(releaseKey(row));
@@ -60,7 +58,7 @@ const withBodies = (state: ReleasesState, read: readonly ReleaseRow[], surroundi
 		: {...state, sorted: withThem(state.sorted), rows: withThem(state.rows)};
 };
 
-/** Asks for the bodies of rows that are on screen and known by their labels alone. */
+/** Requests the release records of visible rows that are not decoded yet. */
 const checks = (state: ReleasesState, height: number): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
 	const visible = state.rows.slice(state.position.top, state.position.top + listRows(state, height));
 	const wanted = visible.filter(row => row.newest.decoded === null && !state.refused.has(releaseKey(row)));
@@ -71,7 +69,7 @@ const checks = (state: ReleasesState, height: number): {readonly state: Releases
 		}]};
 };
 
-/** Asks for the decision about the release under the cursor where there is room to show it. */
+/** Requests a diagnosis of the selected release if the preview pane fits. */
 const previews = (state: ReleasesState, surroundings: Surroundings): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
 	const row = rowAtCursor(state);
 	if (row === null || !previewFits(surroundings.size) || state.releases.at === null) {
@@ -102,13 +100,13 @@ const openRow = (row: ReleaseRow, tab: 'decision' | 'record'): Intent => ({
 	kind: 'open-release', release: {namespace: row.namespace, name: row.name}, row, tab,
 });
 
-/** A file or folder that holds one release is opened on it at once. */
+/** If a local file or folder contains exactly one release, opens it immediately. */
 const landing = (state: ReleasesState, {world}: Surroundings): readonly Intent[] => {
 	const [only, ...others] = state.rows;
 	return world === 'folder' && only !== undefined && others.length === 0 ? [openRow(only, only.revisions === 1 ? 'record' : 'decision')] : [];
 };
 
-/** Marks the release under the cursor, or takes its mark away, and goes on to the next. */
+/** Toggles the mark on the selected release and moves the cursor down. */
 const mark = (state: ReleasesState, surroundings: Surroundings): Outcome<ReleasesState> => {
 	const row = rowAtCursor(state);
 	if (row === null) {
@@ -122,7 +120,7 @@ const mark = (state: ReleasesState, surroundings: Surroundings): Outcome<Release
 	}
 
 	const position = moveCursor(state.position, 'down', state.rows.length, listRows(state, surroundings.height)) ?? state.position;
-	return settled({...state, marked, position}, surroundings, marked.size === 1 && state.marked.size === 0 ? [{kind: 'flash', tone: 'said', text: 'Marked. R and D act on all that are marked, as one group.'}] : []);
+	return settled({...state, marked, position}, surroundings, marked.size === 1 && state.marked.size === 0 ? [{kind: 'flash', tone: 'said', text: 'Marked. Press R to roll back or D to uninstall all marked releases.'}] : []);
 };
 
 const onVerb = (state: ReleasesState, verb: Verb, surroundings: Surroundings): Outcome<ReleasesState> => {
@@ -226,7 +224,6 @@ const onEffect = (state: ReleasesState, event: Extract<ScreenEvent, {kind: 'effe
 	}
 };
 
-/** What happens to the list of releases. */
 export const updateReleases = (state: ReleasesState, event: ScreenEvent, surroundings: Surroundings): Outcome<ReleasesState> => {
 	switch (event.kind) {
 		case 'opened':
@@ -243,7 +240,7 @@ export const updateReleases = (state: ReleasesState, event: ScreenEvent, surroun
 		}
 
 		case 'filtered': {
-			// A filter that grows lets through no row that it held back before.
+			// Extending the query can only narrow the results, so only the current matches are searched.
 			const among = event.text.startsWith(state.filter) ? state.rows : state.sorted;
 			return settled(placed({...state, filter: event.text}, state.sorted, surroundings.height, among), surroundings);
 		}

@@ -29,7 +29,7 @@ const titlesLine = (widths: ReleaseColumns, {statusWidth}: Glyphs): LineSpec => 
 		...title(words('CHART'), widths.chart),
 		...title(words('APP'), widths.app),
 		...title(words('WRITER'), widths.writer),
-		piece(words('WHAT'), 'quiet'),
+		piece(words('DETAILS'), 'quiet'),
 	);
 };
 
@@ -71,7 +71,6 @@ const emptyLines = ({title, hint, tone}: NonNullable<Model['empty']>, columns: n
 	...hint === null ? [] : paragraph(hint, columns),
 ];
 
-/** Composes the list in so many columns. */
 const releasesLines = (model: Model, columns: number, glyphs: Glyphs): LineSpec[] => {
 	const widest = (key: 'status' | 'revision' | 'age' | 'chart' | 'app' | 'writer'): number => Math.max(0, ...model.rows.map(row => widthOf(row[key])));
 	const widths = releaseColumns({columns, mark: glyphs.statusWidth, besidePreview: model.preview !== null}, {
@@ -84,7 +83,6 @@ const releasesLines = (model: Model, columns: number, glyphs: Glyphs): LineSpec[
 		: [...notices, blankLine, ...emptyLines(model.empty, columns)];
 };
 
-/** Composes the decision about the release under the cursor. */
 const previewLines = (preview: NonNullable<Model['preview']>, columns: number, glyphs: Glyphs): LineSpec[] => {
 	const {
 		glyph, tone, title, confidence, meaning, about, recommended, avoid,
@@ -95,12 +93,12 @@ const previewLines = (preview: NonNullable<Model['preview']>, columns: number, g
 		...confidence === null ? [] : [line(gap(1), piece(confidence, 'quiet'))],
 		...meaning === null ? [] : [blankLine, ...paragraph(meaning, columns)],
 		...about === null ? [] : [blankLine, ...paragraph(about, columns, {tone: 'quiet'})],
-		...recommended === null ? [] : [blankLine, line(gap(1), piece(words('Way out'), 'strong')), ...paragraph(recommended, columns)],
+		...recommended === null ? [] : [blankLine, line(gap(1), piece(words('Recommended'), 'strong')), ...paragraph(recommended, columns)],
 		...avoid === null ? [] : [blankLine, ...paragraph(avoid, columns, {tone: 'attention'})],
 	];
 };
 
-/** The list of releases, and beside it, where there is room, what to do about the one under the cursor. */
+/** Renders the release list. A wide terminal also shows a diagnosis of the selected release. */
 export const ReleasesView = ({model, columns, height}: Properties): ReactElement => {
 	const glyphs = useGlyphs();
 	if (model.preview === null) {

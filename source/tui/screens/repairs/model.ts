@@ -16,7 +16,6 @@ import type {Surroundings} from '../../state/surroundings.ts';
 import {said, type SaidModel} from '../../state/text-model.ts';
 import type {Word} from '../../state/word.ts';
 
-/** What can be repaired in the records of a release. */
 type RepairsState = {
 	readonly kind: 'repairs';
 	readonly release: ReleaseName;
@@ -25,25 +24,22 @@ type RepairsState = {
 	readonly cursor: number;
 };
 
-/** The repair under the cursor; null when there is none. */
 const offerAtCursor = ({offers, cursor}: RepairsState): RepairOffer | null => offers.value?.[cursor] ?? null;
 
-/** What a repair is planned as; null for one that lacks what only the person has. */
+/** Returns null if the repair needs more input from the user. */
 const goalOfOffer = ({command}: RepairOffer, release: ReleaseName): ActionRequest | null => command === null ? null : parseSuggestedCommand(command, release);
 
-/** The command of a repair as one line for a shell; null where something is missing. */
 const lineOfOffer = ({command}: RepairOffer): string | null => command === null ? null : quoteCommand(command);
 
-/** Keys of a list of repairs. */
 const repairsBindings = (state: RepairsState): readonly Binding[] => {
 	const offer = offerAtCursor(state);
 	const why = offer === null
-		? 'there is no repair under the cursor'
-		: (goalOfOffer(offer, state.release) === null ? `it needs ${offer.needs ?? 'what only you have'}` : null);
+		? 'no repair is selected'
+		: (goalOfOffer(offer, state.release) === null ? `this repair requires ${offer.needs ?? 'more input'}` : null);
 	const isCommand = offer !== null && offer.command !== null;
 	return [
 		...moving,
-		bind('open', {hint: why === null ? 'plan' : false, label: 'open the plan of this repair', unavailable: why}),
+		bind('open', {hint: why === null ? 'preview' : false, label: 'preview the plan for this repair', unavailable: why}),
 		bind('copy', {hint: isCommand, unavailable: isCommand ? null : 'there is no command to copy'}),
 		bind('reload'),
 		bind('back', {hint: true}),
@@ -56,7 +52,6 @@ const reading = ({release, word}: RepairsState): EffectRequest => ({
 	use: 'list-repairs', key: 'repairs', mode: 'latest', input: {...release, clientDead: word?.reason ?? null},
 });
 
-/** The plan of the repair under the cursor. */
 const planOf = (state: RepairsState): Intent | null => {
 	const offer = offerAtCursor(state);
 	const goal = offer === null ? null : goalOfOffer(offer, state.release);
@@ -75,7 +70,6 @@ const onVerb = (state: RepairsState, verb: Verb, {height}: Surroundings): Next =
 		: next({...state, cursor: moved.cursor});
 };
 
-/** What happens to a list of repairs. */
 const updateRepairs = (state: RepairsState, event: ScreenEvent, surroundings: Surroundings): Next => {
 	switch (event.kind) {
 		case 'opened':
@@ -109,7 +103,7 @@ export type OfferModel = {
 	readonly fix: string;
 	readonly risk: string;
 	readonly tone: Tone;
-	/** What was seen, what it does and needs: told below the one under the cursor. */
+	/** The evidence, effect and prerequisites, displayed below the selected repair. */
 	readonly detail: readonly string[];
 	readonly command: string | null;
 	readonly current: boolean;
@@ -128,21 +122,20 @@ const offerModel = (offer: RepairOffer, current: boolean): OfferModel => {
 		fix,
 		risk,
 		tone: risks[risk],
-		detail: [...evidence.map(text => `seen: ${text}`), effect, ...needs === null ? [] : [`needs: ${needs}`]],
+		detail: [...evidence.map(text => `evidence: ${text}`), effect, ...needs === null ? [] : [`requires: ${needs}`]],
 		command: lineOfOffer(offer),
 		current,
 	};
 };
 
-/** A list of repairs as it is drawn. */
 const selectRepairs = ({offers: {value, problem, progress}, release: {name}, cursor}: RepairsState): RepairsModel => {
 	if (value === null) {
-		return {kind: 'repairs', body: problem === null ? said(`${progress?.what ?? 'reading the records'} …`) : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'repairs', body: problem === null ? said(`${progress?.what ?? 'reading release records'} …`) : said(problem.message, 'bad', problem.hint)};
 	}
 
 	const body = value.length === 0
-		? said(`Nothing in the records of ${name} can be repaired here.`, 'plain', 'The decision (Escape, then 1) says how the release stands.')
-		: {kind: 'offers', title: `What can be repaired in the records of ${name}`, offers: value.map((offer, index) => offerModel(offer, index === cursor))} as const;
+		? said(`No repairs are available for the release records of ${name}.`, 'plain', 'See the Triage tab for a diagnosis (press Escape, then 1).')
+		: {kind: 'offers', title: `Available repairs for ${name}`, offers: value.map((offer, index) => offerModel(offer, index === cursor))} as const;
 	return {kind: 'repairs', body};
 };
 
@@ -153,6 +146,6 @@ export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState
 	update: updateRepairs,
 	select: selectRepairs,
 	bindings: repairsBindings,
-	helpTitle: () => 'what can be repaired',
+	helpTitle: () => 'repairs',
 	header: ({release, offers}) => ({crumbs: [...releaseCrumbs(release), 'repair'], loading: offers}),
 };

@@ -11,7 +11,7 @@ import {useGlyphs} from '../../theme/context.ts';
 import type {Glyphs} from '../../theme/glyphs.ts';
 import type {OfferModel, OffersModel, RepairsModel} from './model.ts';
 
-/** A repair in one line; the one under the cursor with all that is known of it. */
+/** Only the selected repair shows its details and command. */
 const offerLines = ({title, risk, tone, detail, command, current}: ShownModel<OfferModel>, columns: number, glyphs: Glyphs): LineSpec[] => [
 	{
 		...spread([...cursorPieces(current, glyphs), piece(title, 'strong')], [piece(risk, tone), gap(1)], columns),
@@ -24,11 +24,10 @@ const offerLines = ({title, risk, tone, detail, command, current}: ShownModel<Of
 const repairsBody = ({title, offers}: ShownModel<OffersModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const middle = offers.flatMap(offer => offerLines(offer, columns, glyphs));
 	return pinnedLines({
-		top: [spread([gap(1), piece(title, 'strong')], [piece(words('risk'), 'quiet'), gap(1)], columns), ...height > 14 ? [blankLine] : []], middle, bottom: [], spaced: false,
+		top: [spread([gap(1), piece(title, 'strong')], [piece(words('Risk'), 'quiet'), gap(1)], columns), ...height > 14 ? [blankLine] : []], middle, bottom: [], spaced: false,
 	}, height);
 };
 
-/** What can be repaired, each with what was seen and what the repair does. */
 export const RepairsView = ({model: {body}, columns, height}: ViewProperties<RepairsModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	return body.kind === 'said'

@@ -22,14 +22,13 @@ const marks: Readonly<Record<MemberState, {readonly glyph: Glyph | null; readonl
 	'not-run': {glyph: 'attention', tone: 'attention'},
 };
 
-/** What is being done to the release whose turn it is. */
 const phaseWords = ({outcome}: MemberOutcome): string => {
 	const {watch, phase} = outcome ?? {watch: null, phase: null};
 	if (phase === 'watch' && watch !== null) {
-		return `, its records are watched for ${watch.total - watch.passed} s more`;
+		return `, watching its records (${watch.total - watch.passed} s left)`;
 	}
 
-	return phase === 'check' ? ', and is checked' : '';
+	return phase === 'check' ? ', verifying' : '';
 };
 
 const titleOf = ({plan, members}: GroupOutcome, {ended, failed}: {readonly ended: boolean; readonly failed: boolean}): string => {
@@ -48,10 +47,9 @@ const footOf = (stopping: boolean, ended: boolean): string | null => {
 		return null;
 	}
 
-	return stopping ? 'It stops when the release that is being done has come to its end.' : 'ctrl-c stops before the next release, never within one.';
+	return stopping ? 'Stopping after the current release finishes.' : 'Press ctrl-c to stop after the current release finishes.';
 };
 
-/** The run of a group as it is drawn, while it lasts and when it has ended. */
 export const selectGroupRun = (state: GroupState, {now, height}: Surroundings): RunModel => {
 	const {run, plan} = state;
 	const outcome = run.value ?? groupBefore(plan.value!);
@@ -71,7 +69,7 @@ export const selectGroupRun = (state: GroupState, {now, height}: Surroundings): 
 		took: duration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
 		members: outcome.members.map(member => ({...marks[member.state], release: member.release, text: `${memberWords(member, outcome.plan.action)}${member.state === 'running' ? phaseWords(member) : ''}`})),
 		output: last?.outcome?.output.lines.slice(-height) ?? [],
-		outputTitle: last === undefined ? 'Helm' : `Helm, for ${last.release}`,
+		outputTitle: last === undefined ? 'Helm output' : `Helm output for ${last.release}`,
 		hint: ended ? run.problem?.hint ?? null : null,
 		foot: footOf(state.stopping, ended),
 	};

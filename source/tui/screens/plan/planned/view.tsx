@@ -25,7 +25,7 @@ type LineModel = ShownModel<PlanLineModel>;
 type Member = Extract<LineModel, {kind: 'member'}>;
 type Properties = {readonly model: Model; readonly columns: number; readonly height: number};
 
-/** A reason is read in full before anything else of the plan. */
+/** Blockers are wrapped rather than truncated, so that the user can read them in full. */
 const reasonLines = (reason: Extract<LineModel, {kind: 'reason'}>, columns: number, glyphs: Glyphs): LineSpec[] => {
 	const aside = [piece(reason.mark, reason.tone), gap(1)];
 	const rows = wrap(reason.text, Math.max(columns - 5 - glyphs.statusWidth - piecesWidth(aside), 16));
@@ -43,7 +43,7 @@ const objectLines = (object: Extract<LineModel, {kind: 'object'}>, addressWidth:
 	selected: object.current,
 }];
 
-/** A field of an object, or of a record that a step writes. */
+/** Renders a changed field of a resource or release record. */
 const fieldLine = (field: Extract<LineModel, {kind: 'field' | 'write'}>, glyphs: Glyphs): LineSpec => ({
 	pieces: [...cursorPieces(field.current, glyphs), gap(2), piece(field.text, field.tone)],
 	selected: field.current,
@@ -54,7 +54,6 @@ const stepLines = (step: Extract<LineModel, {kind: 'step'}>, columns: number, gl
 	...step.command === null ? [] : paragraph(step.command, columns, {indent: 5, hanging: 7, tone: 'accent'}),
 ];
 
-/** Columns of the table of releases. */
 type Widths = {readonly number: number; readonly release: number; readonly deed: number; readonly verdict: number};
 
 const widthsOf = (members: readonly Member[], columns: number): Widths => {
@@ -94,7 +93,7 @@ const memberReasonLines = (reason: Extract<LineModel, {kind: 'member-reason'}>, 
 	selected: reason.current,
 }));
 
-/** The scrolling part of a plan, and the line of it that must be seen. */
+/** Renders the scrollable section of a plan. */
 const middleLines = (model: Model, columns: number, glyphs: Glyphs): readonly LineSpec[] => {
 	const objects = model.lines.filter(entry => entry.kind === 'object');
 	const steps = model.lines.flatMap(entry => entry.kind === 'step' ? stepLines(entry, columns, glyphs) : (entry.kind === 'write' ? [fieldLine(entry, glyphs)] : []));
@@ -108,12 +107,11 @@ const middleLines = (model: Model, columns: number, glyphs: Glyphs): readonly Li
 		...model.lines.flatMap(entry => entry.kind === 'object' ? objectLines(entry, addressWidth, glyphs) : (entry.kind === 'field' ? [fieldLine(entry, glyphs)] : [])),
 		...model.counts === null ? [] : [heading(words('Steps'))],
 		...steps,
-		...notes.length === 0 ? [] : [heading(words('Know'))],
+		...notes.length === 0 ? [] : [heading(words('Notes'))],
 		...notes.flatMap(note => noteLines(note, columns, glyphs)),
 	];
 };
 
-/** What an action would do, step by step, before anything is done. */
 export const PlannedView = ({model, columns, height}: Properties): ReactElement => {
 	const glyphs = useGlyphs();
 	const width = readableColumns(columns);

@@ -21,15 +21,18 @@ export type RunModel = {
 	readonly phases: readonly PhaseModel[];
 	/** A group lists its releases instead of phases. */
 	readonly members: ReadonlyArray<{readonly glyph: Glyph | null; readonly tone: Tone; readonly release: string; readonly text: string}>;
-	/** Helm's own words, the last lines. */
+	/** The last lines of Helm's output. */
 	readonly output: readonly string[];
 	readonly outputTitle: string;
-	/** What is true now, or why nothing was run; empty until it has ended. */
+	/**
+	 * The heading for `facts`, which describe the result or why the run did not start. `facts` is empty until the run
+	 * ends.
+	 */
 	readonly factsTitle: string;
 	readonly facts: readonly string[];
-	/** What to do next, where it went wrong. */
+	/** The suggested next step after a failure. */
 	readonly hint: string | null;
-	/** The records before and after, side by side; empty until Helm has ended. */
+	/** The release history before and after the action. Empty until the action finishes. */
 	readonly histories: ReadonlyArray<{readonly before: string; readonly after: string; readonly fresh: boolean}>;
 	readonly foot: string | null;
 };
@@ -41,16 +44,15 @@ const orderOf = (plan: Plan | null): readonly Phase[] => ['verify', 'backup', ru
 const isHelms = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> => 'output' in outcome;
 
 const words: Readonly<Record<Phase, {readonly text: string; readonly short: string}>> = {
-	verify: {text: 'read cluster and records again', short: 'read again'},
-	backup: {text: 'back up the records', short: 'backup'},
-	run: {text: 'Helm runs', short: 'Helm'},
-	write: {text: 'write the records', short: 'write'},
-	check: {text: 'check the records', short: 'check'},
-	watch: {text: 'watch the records for a late write', short: 'watch'},
+	verify: {text: 'verify that the plan is still current', short: 'verify'},
+	backup: {text: 'back up the release records', short: 'backup'},
+	run: {text: 'run Helm', short: 'Helm'},
+	write: {text: 'write the release records', short: 'write'},
+	check: {text: 'check the release records', short: 'check'},
+	watch: {text: 'watch for concurrent writes', short: 'watch'},
 	done: {text: 'done', short: 'done'},
 };
 
-/** What else there is to say of a phase. */
 const asideOf = (name: Phase, outcome: ActionOutcome | null): string => {
 	if (name === 'backup' && outcome !== null && outcome.backup !== null) {
 		return `: ${outcome.backup}`;
@@ -66,7 +68,6 @@ const asideOf = (name: Phase, outcome: ActionOutcome | null): string => {
 
 type End = {readonly ended: boolean; readonly failed: boolean};
 
-/** Which phase a failed run failed in. */
 const brokenPhase = (outcome: ActionOutcome | null): Phase => {
 	if (outcome === null) {
 		return 'verify';
@@ -106,10 +107,10 @@ const phasesOf = (plan: Plan | null, outcome: ActionOutcome | null, {ended, fail
 
 const recordWords = ({revision, status, fault}: Revision): string => `${revision ?? '·'} ${fault === null ? status ?? '·' : 'unreadable'}`;
 
-/** The records by what tells them apart; two that say the same revision do not meet. */
+/** Indexes by storage object name, because two records can claim the same revision number. */
 const recordsByName = ({revisions}: History): ReadonlyMap<string, Revision> => new Map(revisions.map(revision => [revision.record.object.name, revision]));
 
-/** Rows meet where the same record stands on both sides; what was added or went leaves the other side empty. */
+/** Pairs each record before the action with the same record after it, including added and deleted records. */
 const historiesOf = ({before, after}: ActionOutcome): RunModel['histories'] => {
 	if (after === null) {
 		return [];
@@ -120,12 +121,12 @@ const historiesOf = ({before, after}: ActionOutcome): RunModel['histories'] => {
 	return all.map(({record}) => {
 		const {name} = record.object;
 		const [was, is] = [old.get(name), now.get(name)];
-		const [earlier, later] = [was === undefined ? '' : recordWords(was), is === undefined ? 'gone' : recordWords(is)];
+		const [earlier, later] = [was === undefined ? '' : recordWords(was), is === undefined ? 'deleted' : recordWords(is)];
 		return {before: earlier, after: later, fresh: earlier !== later};
 	});
 };
 
-/** Whether it ended before Helm was started. */
+/** Whether the run failed before making any change. */
 const neverRan = ({run: {problem, value}}: PlanState): boolean => problem !== null && (value === null || value.phase === 'verify' || value.phase === 'backup');
 
 const titleOf = (state: PlanState, {ended, failed}: End): string => {
@@ -163,7 +164,6 @@ export const glyphOf = ({ended, failed}: End): {readonly glyph: Glyph; readonly 
 	return failed ? {glyph: 'broken', tone: 'bad'} : {glyph: 'fine', tone: 'fine'};
 };
 
-/** The run of a plan as it is drawn, while it lasts and when it has ended. */
 export const selectRun = (state: PlanState, {now, height}: Surroundings): RunModel => {
 	const {run, plan: {value: plan}} = state;
 	const outcome = run.value;
@@ -179,8 +179,8 @@ export const selectRun = (state: PlanState, {now, height}: Surroundings): RunMod
 		phases: phasesOf(plan, outcome, end),
 		members: [],
 		output: lines.slice(-height),
-		outputTitle: total > lines.length ? `Helm printed ${total} lines, the last of them` : 'Helm',
-		factsTitle: neverRan(state) ? 'Why' : 'Now',
+		outputTitle: total > lines.length ? `Helm output (end of ${total} lines)` : 'Helm output',
+		factsTitle: neverRan(state) ? 'Cause' : 'Result',
 		facts: facts.length === 0 && run.problem !== null ? run.problem.message.split('\n') : facts,
 		hint: run.problem?.hint ?? null,
 		histories: outcome === null ? [] : historiesOf(outcome),

@@ -41,14 +41,13 @@ const phaseLines = ({glyph, tone, text}: Model['phases'][number], columns: numbe
 	return [line(gap(3), mark, ...first?.pieces.map((part, index) => index === 0 ? gap(1) : part) ?? []), ...rest];
 };
 
-/** All phases in one line, once there is nothing to wait for. */
+/** Collapses all phases into one line after the run has finished. */
 const phasesLine = ({phases}: Model, {status}: Glyphs): LineSpec => line(gap(1), ...phases.flatMap(({glyph, tone, short}) => [
 	gap(2),
 	...glyph === null ? [] : [piece(status[glyph], tone), gap(1)],
 	piece(short, glyph === null ? 'quiet' : 'plain'),
 ]));
 
-/** Each release with what becomes of it; words that are long go on below. */
 const memberLines = ({members}: Model, columns: number, {status, statusWidth}: Glyphs): LineSpec[] => {
 	const width = Math.min(Math.max(0, ...members.map(({release}) => widthOf(release))), Math.floor(columns * 0.4));
 	return members.flatMap(({glyph, tone, release, text}) => wrap(text, Math.max(columns - width - statusWidth - 7, 16)).map((row, index) => line(
@@ -69,7 +68,7 @@ const progressLines = (model: Model, columns: number, glyphs: Glyphs): LineSpec[
 	return model.ended ? [phasesLine(model, glyphs)] : model.phases.flatMap(phase => phaseLines(phase, columns, glyphs));
 };
 
-/** Composes a run: how far it is, what Helm says, and when it has ended what is true now. */
+/** Helm's output gets the rows that remain after the progress and the result. */
 const runBody = (model: Model, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const {status} = glyphs;
 	const top = [
@@ -85,5 +84,4 @@ const runBody = (model: Model, columns: number, height: number, glyphs: Glyphs):
 	return [...top, ...output, ...bottom].slice(0, height);
 };
 
-/** An action under way, and what came of it. */
 export const RunView = ({model, columns, height}: Properties): ReactElement => <Lines lines={runBody(model, readableColumns(columns), height, useGlyphs())} columns={columns} height={height}/>;

@@ -44,7 +44,7 @@ const otherFinding = (state: ReleaseState, by: number): Next => {
 	return next(length === 0 ? state : {...state, finding: (state.finding + by + length) % length, line: null});
 };
 
-/** What a verb does on the decision; null for one that is not about it. */
+/** Returns null if the Triage tab does not handle the command. */
 export const onDecision = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
 	const lines = decisionLines(state);
 	const moved = moveCursor({cursor: decisionCursor(state), top: 0}, verb, lines.length, surroundings.height);
@@ -87,7 +87,7 @@ export type EvidenceModel = {readonly what: string; readonly where: string; read
 
 export type OptionModel = {
 	readonly title: string;
-	/** What it does; where helm-triage has no command for it, what it needs. */
+	/** The effect of the option, or its prerequisites if it has no command. */
 	readonly about: string;
 	readonly risk: string;
 	readonly tone: Tone;
@@ -102,24 +102,24 @@ export type DecisionModel = {
 	readonly title: string;
 	readonly confidence: string | null;
 	readonly meaning: string | null;
-	/** That the lock is being watched, with the seconds left; null when it is not. */
+	/** The countdown message while a pending release is being watched; otherwise null. */
 	readonly watch: string | null;
-	/** What the team has to say on the finding's row, line by line. */
+	/** The team's notes for the rule that produced the finding. */
 	readonly team: readonly string[];
 	readonly seen: readonly EvidenceModel[];
 	readonly notSeen: readonly EvidenceModel[];
 	readonly options: readonly OptionModel[];
-	/** What the option under the cursor does and what undoes it; empty when the cursor is on none. */
+	/** The prerequisites, effect and undo instructions of the selected option, if any. */
 	readonly detail: readonly string[];
-	/** Its exact command; null where there is none. */
+	/** The shell command of the selected option, if any. */
 	readonly command: string | null;
 	readonly avoid: readonly string[];
-	/** As `1 of 2 findings`; null when there is one alone. */
+	/** A position such as `1 of 2 findings`, or null if there is only one. */
 	readonly of: string | null;
 	readonly others: ReadonlyArray<{readonly title: string; readonly current: boolean}>;
 };
 
-const confidences: Readonly<Record<Confidence, string>> = {certain: 'certain', likely: 'likely', 'cannot-tell': 'cannot tell'};
+const confidences: Readonly<Record<Confidence, string>> = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'};
 const glyphs = {critical: 'broken', warning: 'attention'} as const;
 const risks = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
@@ -129,7 +129,7 @@ const optionModel = (option: Option, best: boolean, current: boolean): OptionMod
 	title: option.title, about: option.command === null && option.needs !== null ? option.needs : option.effect, risk: option.risk, tone: risks[option.risk], best, current,
 });
 
-/** A finding that is no trouble is drawn as what it is about: something that runs, something that is gone, or fine. */
+/** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
 const glyphOf = ({severity, confidence}: Finding, {triage, history}: Opened): Glyph => {
 	if (severity !== 'info') {
 		return confidence === 'cannot-tell' ? 'attention' : glyphs[severity];
@@ -142,9 +142,8 @@ const glyphOf = ({severity, confidence}: Finding, {triage, history}: Opened): Gl
 	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : 'fine';
 };
 
-const missing = ({triage}: Opened): readonly EvidenceModel[] => triage.unknown.map(({what, verb}) => ({what, where: verb === null ? 'not read' : `needs the right to ${verb}`, current: false}));
+const missing = ({triage}: Opened): readonly EvidenceModel[] => triage.unknown.map(({what, verb}) => ({what, where: verb === null ? 'not read' : `needs permission to ${verb}`, current: false}));
 
-/** Said where there is nothing to do: what changed last, and when. */
 const lastChange = ({history, serverTime}: Opened): string | null => {
 	const [newest] = history.revisions;
 	if (newest?.created === null || newest?.created === undefined || serverTime === null) {
@@ -160,12 +159,12 @@ const nothingToDo = (opened: Opened): DecisionModel => {
 	const {last, deployed} = opened.history.believed;
 	const live = liveInWords(opened.triage);
 	const said = [live === null ? null : `${live}.`, lastChange(opened)].filter(part => part !== null);
-	const records = opened.history.revisions.length === 1 ? 'its record is in order' : 'its records are in order';
+	const records = opened.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
 	return {
 		kind: 'decision',
 		glyph: 'fine',
 		tone: 'fine',
-		title: last !== null && last === deployed ? `Nothing to do. Revision ${last} is deployed, ${records}.` : `Nothing to do: ${records}.`,
+		title: last !== null && last === deployed ? `Nothing to do. Revision ${last} is deployed and ${records}.` : `Nothing to do: ${records}.`,
 		confidence: null,
 		meaning: said.length === 0 ? null : said.join(' '),
 		watch: null,
@@ -181,7 +180,7 @@ const nothingToDo = (opened: Opened): DecisionModel => {
 	};
 };
 
-/** The decision as it is drawn; null until the release was read. */
+/** Returns null until the release has loaded. */
 export const selectDecision = (state: ReleaseState, {notes}: Pick<Surroundings, 'notes'>): DecisionModel | null => {
 	const opened = state.opened.value;
 	if (opened === null) {
@@ -213,7 +212,7 @@ export const selectDecision = (state: ReleaseState, {notes}: Pick<Surroundings, 
 		seen: evidence.filter(({seen}) => seen),
 		notSeen: evidence.filter(({seen}) => !seen),
 		options: lines.flatMap((line, index) => line.kind === 'option' ? [optionModel(line.option, line.best, index === cursor)] : []),
-		detail: inHand === null ? [] : [...inHand.needs === null ? [] : [`Needs ${inHand.needs}.`], inHand.effect, `Undo: ${inHand.undo}`],
+		detail: inHand === null ? [] : [...inHand.needs === null ? [] : [`Requires ${inHand.needs}.`], inHand.effect, `Undo: ${inHand.undo}`],
 		command: inHand?.command ?? null,
 		avoid: finding.avoid,
 		of: findings.length > 1 ? `${state.finding + 1} of ${findings.length} ${noun(findings.length, 'finding')}` : null,

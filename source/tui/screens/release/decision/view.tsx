@@ -15,7 +15,6 @@ import type {DecisionModel, EvidenceModel, OptionModel} from './model.ts';
 type Model = ShownModel<DecisionModel>;
 type Properties = {readonly model: Model; readonly columns: number; readonly height: number};
 
-/** The verdict: what is wrong, how sure that is, what it means, and that it is still being watched. */
 const titleLines = ({glyph, tone, title, confidence, meaning, watch, of}: Model, columns: number, {status, statusWidth}: Glyphs): LineSpec[] => {
 	const aside = [...of === null || columns < 60 ? [] : [piece(of, 'quiet'), gap(2)], ...confidence === null ? [] : [piece(confidence, 'strong'), gap(1)]];
 	const rows = wrap(title, Math.max(columns - statusWidth - 3 - piecesWidth(aside), 16));
@@ -30,7 +29,7 @@ const titleLines = ({glyph, tone, title, confidence, meaning, watch, of}: Model,
 	];
 };
 
-/** One piece of evidence with where it was seen; under the cursor in full, elsewhere as far as it fits. */
+/** The selected evidence wraps to up to four lines; the rest is truncated to one line each. */
 const evidenceLine = ({what, where, current}: ShownModel<EvidenceModel>, columns: number, glyphs: Glyphs): LineSpec[] => {
 	const aside = [piece(where, 'quiet'), gap(1)];
 	const [first = what, ...rest] = current ? wrap(what, Math.max(columns - 4 - piecesWidth(aside), 16)) : [what];
@@ -40,7 +39,7 @@ const evidenceLine = ({what, where, current}: ShownModel<EvidenceModel>, columns
 	}));
 };
 
-/** A way out in one line; the title of the one under the cursor is never cut for the others' sake. */
+/** The title of the selected option may exceed the column width so that it is not truncated. */
 const optionLine = ({title, about, risk, tone, best, current}: ShownModel<OptionModel>, titleWidth: number, columns: number, glyphs: Glyphs): LineSpec => ({
 	...spread(
 		[...cursorPieces(current, glyphs), piece(fit(title, current ? Math.max(titleWidth, widthOf(title)) : titleWidth), best ? 'strong' : 'plain'), gap(2), piece(about, 'quiet')],
@@ -50,18 +49,20 @@ const optionLine = ({title, about, risk, tone, best, current}: ShownModel<Option
 	selected: current,
 });
 
-/** What the team says, then sections of evidence. */
 const evidenceLines = ({team, seen, notSeen, others}: Model, columns: number, glyphs: Glyphs): readonly LineSpec[] => {
 	const section = (title: Shown, items: Model['seen']): LineSpec[] => items.length === 0 ? [] : [heading(title), ...items.flatMap(item => evidenceLine(item, columns, glyphs))];
 	return [
-		...team.length === 0 ? [] : [heading(words('From your team')), ...team.flatMap(text => paragraph(text, columns, {indent: 3}))],
-		...section(words('Seen'), seen),
-		...section(words('Not seen'), notSeen),
-		...others.length === 0 ? [] : [heading(words('Also found')), ...others.map(({title, current}): LineSpec => ({pieces: [...cursorPieces(current, glyphs), piece(title)], selected: current}))],
+		...team.length === 0 ? [] : [heading(words('Team notes')), ...team.flatMap(text => paragraph(text, columns, {indent: 3}))],
+		...section(words('Evidence'), seen),
+		...section(words('Not checked'), notSeen),
+		...others.length === 0 ? [] : [heading(words('Other findings')), ...others.map(({title, current}): LineSpec => ({pieces: [...cursorPieces(current, glyphs), piece(title)], selected: current}))],
 	];
 };
 
-/** What the way under the cursor does, needs and costs, with its command, in at most so many rows: sentences that do not fit whole are left out, the last first, and the command after them. */
+/**
+ * Fits the details and command of the selected option into the available rows. Sentences are dropped from the end
+ * first, then the command.
+ */
 const detailLines = ({detail, command}: Model, columns: number, room: number): {readonly told: readonly LineSpec[]; readonly command: readonly LineSpec[]} => {
 	const shown = command === null ? [] : paragraph(command, columns, {indent: 5, hanging: 7, tone: 'accent'});
 	const told: LineSpec[] = [];
@@ -78,28 +79,27 @@ const detailLines = ({detail, command}: Model, columns: number, room: number): {
 };
 
 /**
-The ways out and the first warning, in so many rows.
-
-The recommended way, the one under the cursor and the warning have their place; then the other ways, and what the way under the cursor does, as far as there is room.
-*/
+ * Always renders the recommended option, the selected option and the first warning. Any remaining rows go to the other
+ * options and then to the details of the selected one.
+ */
 const wayLines = (model: Model, columns: number, room: number, glyphs: Glyphs): LineSpec[] => {
 	const {options, avoid} = model;
 	const titleWidth = Math.min(Math.max(0, ...options.map(({title}) => widthOf(title))), Math.floor(columns * 0.45));
 	const warning = avoid.slice(0, 1).flatMap(text => paragraph(text, columns, {tone: 'attention'}));
-	const head = options.length === 0 ? [] : [spread([gap(1), piece(words('Ways out'), 'strong')], [piece(words('risk'), 'quiet'), gap(9)], columns)];
+	const head = options.length === 0 ? [] : [spread([gap(1), piece(words('Options'), 'strong')], [piece(words('Risk'), 'quiet'), gap(9)], columns)];
 	const whole = options.length + head.length + warning.length;
 	const showAll = whole <= room;
 	const kept = options.filter(option => showAll || option.best || option.current);
 	const {told, command} = detailLines(model, columns, room - (showAll ? whole : kept.length + warning.length));
 	const ways = kept.flatMap(option => {
-		// What the way under the cursor does stands below it where it fits, else beside it, cut.
+		// The details appear below the selected option if they fit, and truncated beside it otherwise.
 		const below = option.current ? [...told, ...command] : [];
 		return [optionLine(option.current && told.length > 0 ? {...option, about: words('')} : option, titleWidth, columns, glyphs), ...below];
 	});
 	return [...showAll ? head : [], ...ways, ...warning];
 };
 
-/** The other warnings, as far as there is room to spare. */
+/** Renders as many of the remaining warnings as fit. */
 const furtherWarnings = ({avoid}: Model, columns: number, room: number): LineSpec[] => {
 	const lines: LineSpec[] = [];
 	for (const text of avoid.slice(1)) {
@@ -112,21 +112,20 @@ const furtherWarnings = ({avoid}: Model, columns: number, room: number): LineSpe
 	return lines;
 };
 
-/** Composes the decision: the verdict above, the evidence between, the ways out and what not to do below, which never scroll off. */
+/** Only the evidence scrolls. The finding is pinned above it, and the options and warnings below it. */
 const decisionBody = (model: Model, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const title = titleLines(model, columns, glyphs);
 	const most = Math.max(Math.floor(height / 3), 2);
 	const top = title.length > most ? title.slice(0, most) : [...title, ...height > 14 ? [blankLine] : []];
 	const lines = evidenceLines(model, columns, glyphs);
 	const room = height - top.length;
-	// The evidence keeps a few lines of its own, however much there is to say about the ways out.
+	// Reserve some rows for the evidence, however long the options are.
 	const ways = wayLines(model, columns, Math.max(room - Math.min(lines.length + 1, Math.floor(height / 3)), 2), glyphs);
 	return pinnedLines({
 		top, middle: lines, bottom: [...ways, ...furtherWarnings(model, columns, room - lines.length - ways.length - 1)], spaced: true,
 	}, height);
 };
 
-/** What to do about a release, and why. */
 export const DecisionView = ({model, columns, height}: Properties): ReactElement => {
 	const lines = decisionBody(model, readableColumns(columns), height, useGlyphs());
 	return <Lines lines={lines} columns={columns} height={height}/>;

@@ -10,11 +10,10 @@ import type {
 const marks: Readonly<Partial<Record<ToldRole, string>>> = {good: '✔', attention: '▲', bad: '✖'};
 
 const nothing: Readonly<Record<DriftTabName, string>> = {
-	drift: 'Live equals stored.',
-	live: 'The stored manifest lists no objects.',
+	drift: 'No drift: the live resources match the stored manifest.',
+	live: 'The stored manifest has no resources.',
 };
 
-/** Whether what is harmless in an object is shown. */
 export const isUnfolded = ({all, turned}: Pick<ObjectsText, 'all' | 'turned'>, {address}: ObjectBlock): boolean => all !== turned.includes(address);
 
 const headOf = ({address, word, counts, role, change}: ObjectBlock): ToldLine => ({text: `${marks[role] ?? '◆'} ${address}  ${word}${counts === '' ? '' : `: ${counts}`}`, role, change});
@@ -22,10 +21,10 @@ const headOf = ({address, word, counts, role, change}: ObjectBlock): ToldLine =>
 const linesOf = (blocks: readonly ObjectBlock[], view: ObjectsText): readonly BlockLine[] => {
 	let wasLong = false;
 	return blocks.flatMap((block, index) => {
-		// What is folded is no difference to go to.
+		// Jumping to the next difference skips ignored differences.
 		const hidden = isUnfolded(view, block) ? block.hidden.map(line => ({...line, change: false})) : [];
 		const below = [...block.body, ...hidden];
-		// Objects of one line each stand together; a long one has room around it.
+		// Only multi-line resources are separated by blank lines.
 		const isApart = index > 0 && (wasLong || below.length > 0);
 		wasLong = below.length > 0;
 		return [
@@ -35,10 +34,12 @@ const linesOf = (blocks: readonly ObjectBlock[], view: ObjectsText): readonly Bl
 	});
 };
 
-/** The blocks of a tab; none before they were read. */
 export const blocksOf = ({comparison}: ReleaseState, tab: DriftTabName): readonly ObjectBlock[] => comparison.text.value?.[tab] ?? [];
 
-/** All lines of a tab as they are folded now: the objects, what is unread, and a word where there is nothing to tell. */
+/**
+ * Builds the lines of the Drift or Live tab: resources, unused ignore rules and read errors, plus a message if there is
+ * nothing to report.
+ */
 export const driftLines = (value: DriftText, tab: DriftTabName, view: ObjectsText): readonly BlockLine[] => {
 	const outside = (line: ToldLine): BlockLine => ({...line, block: null});
 	const {summary: {differs, missing, foreign, unlisted, unknown}} = value;
@@ -48,7 +49,6 @@ export const driftLines = (value: DriftText, tab: DriftTabName, view: ObjectsTex
 	return parts.flatMap((lines, index) => index === 0 ? lines : [outside({text: '', role: 'plain', change: false}), ...lines]);
 };
 
-/** The object that the cursor is in; null on a line that belongs to none. */
 export const blockAtCursor = (state: ReleaseState, tab: DriftTabName): ObjectBlock | null => {
 	const {pane: {cursor}, lines} = state.comparison[tab];
 	const at = lines[cursor ?? 0]?.block ?? null;

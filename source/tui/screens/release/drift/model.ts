@@ -16,7 +16,7 @@ type Next = Outcome<ReleaseState>;
 
 const withView = (state: ReleaseState, tab: DriftTabName, view: ObjectsText): ReleaseState => ({...state, comparison: {...state.comparison, [tab]: view}});
 
-/** Makes the lines of a tab anew; the place stays when `keep` says that it is the same comparison. */
+/** Rebuilds the lines of a tab. `keep` preserves the scroll position. */
 const filled = (state: ReleaseState, tab: DriftTabName, view: ObjectsText, keep: boolean): ReleaseState => {
 	const {value} = state.comparison.text;
 	if (value === null) {
@@ -27,7 +27,10 @@ const filled = (state: ReleaseState, tab: DriftTabName, view: ObjectsText, keep:
 	return withView(state, tab, {...view, lines, pane: withLines(view.pane, lines.map(({text}) => text), {keep})});
 };
 
-/** Compares when another revision or method is to be seen, or when `again` says so. The newest revision under the cursor stands for none: then it is the deployed one. */
+/**
+ * Starts a drift check if the revision or method changed, or if `force` is set. When the latest revision is selected,
+ * the check uses the deployed revision.
+ */
 export const compare = (state: ReleaseState, again = false): Next => {
 	const history = state.opened.value?.history ?? null;
 	if (history === null) {
@@ -47,7 +50,7 @@ export const compare = (state: ReleaseState, again = false): Next => {
 	}]);
 };
 
-/** Folds or unfolds, with the cursor on the line where it was, or on the head of its object when that line is folded away. */
+/** Keeps the cursor on the same line, or moves it to the resource heading if that line was collapsed. */
 const refold = (state: ReleaseState, tab: DriftTabName, view: ObjectsText, surroundings: Surroundings): ReleaseState => {
 	const {pane: {cursor}, lines} = state.comparison[tab];
 	const before = lines[cursor ?? 0];
@@ -75,7 +78,7 @@ const openObject = (state: ReleaseState, tab: DriftTabName): Next => {
 		});
 };
 
-/** What a verb does on the tabs drift and live; null for one that is not about them. */
+/** Returns null if the Drift and Live tabs do not handle the command. */
 export const onDrift = (state: ReleaseState, tab: DriftTabName, verb: Verb, surroundings: Surroundings): Next | null => {
 	const {comparison} = state;
 	const view = comparison[tab];
@@ -83,7 +86,7 @@ export const onDrift = (state: ReleaseState, tab: DriftTabName, verb: Verb, surr
 	switch (verb) {
 		case 'next':
 		case 'previous': {
-			const {pane, intents} = toChange(view.pane, view.lines, {verb, what: tab === 'drift' ? 'difference' : 'object in trouble', room});
+			const {pane, intents} = toChange(view.pane, view.lines, {verb, what: tab === 'drift' ? 'difference' : 'unhealthy resource', room});
 			return pane === null ? ask(state, ...intents) : next(withView(state, tab, {...view, pane}));
 		}
 
@@ -115,7 +118,6 @@ export const onDrift = (state: ReleaseState, tab: DriftTabName, verb: Verb, surr
 	}
 };
 
-/** Takes a comparison in that was asked for. */
 export const onCompared = (state: ReleaseState, event: Extract<EffectEvent, {use: 'read-drift'}>, now: number): ReleaseState => {
 	const {comparison} = state;
 	const text = follow(comparison.text, event.report, now);
@@ -131,13 +133,12 @@ export const onCompared = (state: ReleaseState, event: Extract<EffectEvent, {use
 
 const titleOf = ({release, server, summary, ready}: DriftText, tab: DriftTabName): string => tab === 'live'
 	? ready
-	: `Live against ${release.revision ?? '·'}${server ? ' by the server' : ''}: ${tellCounts(summary)}`;
+	: `Live vs. revision ${release.revision ?? '·'}${server ? ' (server-side)' : ''}: ${tellCounts(summary)}`;
 
-/** The comparison with live objects as it is drawn. */
 export const selectDrift = (state: ReleaseState, tab: DriftTabName, surroundings: Surroundings): TextModel | SaidModel => {
 	const {value, problem, progress, busy} = state.comparison.text;
 	if (value === null) {
-		return problem === null ? said(`Comparing with live objects: ${progress?.what ?? 'starting'} …`) : said(problem.message, 'bad', problem.hint);
+		return problem === null ? said(`Checking live resources: ${progress?.what ?? 'starting'} …`) : said(problem.message, 'bad', problem.hint);
 	}
 
 	const room = textRoom(surroundings);
@@ -146,7 +147,7 @@ export const selectDrift = (state: ReleaseState, tab: DriftTabName, surroundings
 	return {
 		kind: 'text',
 		title: titleOf(value, tab),
-		where: busy ? 'reading …' : model.where,
+		where: busy ? 'loading …' : model.where,
 		aside: tab === 'drift' && value.summary.changes > 0 ? '- stored  + live' : null,
 		pane: model,
 		tones: lines.slice(model.top, model.top + room.height).map(({role}) => toldTones[role]),

@@ -12,7 +12,7 @@ import type {Surroundings} from '../../../state/surroundings.ts';
 import {choose, openDiff, openPlan, openTab, revisionBefore} from '../choose.ts';
 import {chosenRevision, historyRows, machineFrom, type ReleaseState, revisionsOf} from '../state.ts';
 
-/** Something that was done from this machine, beside the revisions. */
+/** An action from the local journal, displayed between the revisions. */
 export type ActModel = {
 	readonly kind: 'act';
 	readonly action: string;
@@ -35,7 +35,7 @@ const toneOf = ({result, ended}: Act): Tone => {
 	return ['failed', 'late write'].includes(result ?? '') ? 'bad' : 'plain';
 };
 
-/** An act as a row of the history; `now` is our clock, as the journal is written by it. */
+/** `now` must be the local time, because journal timestamps use the local clock. */
 const actModel = (act: Act, now: number): ActModel => {
 	const began = millisecondsOf(act.began);
 	const ended = millisecondsOf(act.ended);
@@ -49,7 +49,10 @@ const actModel = (act: Act, now: number): ActModel => {
 	};
 };
 
-/** When each revision was written, never later than the one above it: a record without a time stands with the one above. */
+/**
+ * Returns the creation times, clamped to descending order. A revision without a timestamp takes that of the next newer
+ * one.
+ */
 const writtenAt = (revisions: ReadonlyArray<{readonly created: string | null}>): readonly number[] => {
 	let above = Infinity;
 	return revisions.map(({created}) => {
@@ -58,7 +61,7 @@ const writtenAt = (revisions: ReadonlyArray<{readonly created: string | null}>):
 	});
 };
 
-/** The acts that ended before one moment and not before another, the newest first: those that stand between two revisions. */
+/** Returns the actions that ended at or after `since` and before `before`, newest first. */
 const actsBetween = (acts: readonly Act[], {before, since}: {readonly before: number; readonly since: number}): readonly Act[] => acts.filter(({ended, began}) => {
 	const at = millisecondsOf(ended ?? began) ?? -Infinity;
 	return at < before && at >= since;
@@ -66,7 +69,7 @@ const actsBetween = (acts: readonly Act[], {before, since}: {readonly before: nu
 
 type Next = Outcome<ReleaseState>;
 
-/** Marks the revision under the cursor; with another one marked already, opens what differs between the two. */
+/** Toggles the mark on the selected revision. If another revision is already marked, opens their diff. */
 const mark = (state: ReleaseState): Next => {
 	const chosen = chosenRevision(state)?.revision ?? null;
 	if (chosen === null || chosen === state.marked) {
@@ -75,7 +78,7 @@ const mark = (state: ReleaseState): Next => {
 
 	const diff = state.marked === null ? null : openDiff(state, state.marked, chosen);
 	return diff === null
-		? {state: {...state, marked: chosen}, effects: [], intents: [{kind: 'flash', tone: 'said', text: `${chosen} is marked. Mark another one to see what differs.`}]}
+		? {state: {...state, marked: chosen}, effects: [], intents: [{kind: 'flash', tone: 'said', text: `Marked revision ${chosen}. Mark another revision to compare them.`}]}
 		: ask({...state, marked: null}, diff);
 };
 
@@ -85,7 +88,7 @@ const diffWithBefore = (state: ReleaseState): Next => {
 	return diff === null ? next(state) : ask(state, diff);
 };
 
-/** What a verb does on the history; null for one that is not about it. */
+/** Returns null if the History tab does not handle the command. */
 export const onHistory = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
 	const moved = moveCursor(state.history, verb, revisionsOf(state).length, historyRows(surroundings));
 	if (moved !== null) {
@@ -110,7 +113,7 @@ export const onHistory = (state: ReleaseState, verb: Verb, surroundings: Surroun
 		}
 
 		case 'rollback': {
-			// To the revision under the cursor, unless that is the newest: then to the one that is recommended.
+			// Roll back to the selected revision, or to the recommended one if the latest is selected.
 			return ask(state, openPlan(state, {kind: 'rollback', to: state.history.cursor === 0 ? null : chosenRevision(state)?.revision ?? null, force: false}));
 		}
 
@@ -120,7 +123,6 @@ export const onHistory = (state: ReleaseState, verb: Verb, surroundings: Surroun
 	}
 };
 
-/** How a revision hangs on the rail. */
 type Rail = 'newest' | 'between' | 'oldest' | 'rollback' | 'only';
 
 export type RevisionModel = {
@@ -136,7 +138,7 @@ export type RevisionModel = {
 	readonly writer: string;
 	readonly what: string;
 	readonly current: boolean;
-	/** Whether it is marked to be compared with another. */
+	/** Whether the revision is marked for comparison. */
 	readonly marked: boolean;
 };
 
@@ -145,13 +147,13 @@ type GapModel = {readonly kind: 'gap'; readonly text: string};
 export type HistoryModel = {
 	readonly kind: 'history';
 	readonly rows: ReadonlyArray<RevisionModel | GapModel | ActModel>;
-	/** Index in `rows` of the revision under the cursor. */
+	/** The index of the selected revision in `rows`. */
 	readonly focus: number;
-	/** All of what the record under the cursor says of itself. */
+	/** The full description of the selected revision. */
 	readonly detail: string | null;
 	readonly summary: readonly Toned[];
 	readonly anomalies: readonly string[];
-	/** The drawing at the left; null where there is no room for it. */
+	/** The state diagram, or null if the terminal is too narrow. */
 	readonly machine: {readonly drawing: ReadonlyArray<readonly Toned[]>; readonly paths: readonly PathLine[]} | null;
 };
 
@@ -180,7 +182,7 @@ const oneLine = (text: string): string => text.replace(/^(?:Release|Upgrade|Roll
 
 const whatOf = ({scar, fault, description, mismatches}: Revision): string => {
 	if (scar !== null) {
-		return `cut off, released by ${scar.releasedBy}`;
+		return `interrupted, unlocked by revision ${scar.releasedBy}`;
 	}
 
 	if (fault !== null) {
@@ -214,9 +216,9 @@ const revisionModel = (revision: Revision, {index, count, now, current, marked}:
 	};
 };
 
-const span = (low: number, high: number): string => low === high ? `${low} is gone` : `${low} to ${high} are gone`;
+const span = (low: number, high: number): string => low === high ? `revision ${low}` : `revisions ${low} to ${high}`;
 
-/** Numbers that no record has, below a revision and above the next older one. */
+/** Describes the revision numbers missing between two adjacent records. */
 const gapBelow = (upper: number | null, lower: number | null): GapModel | null => {
 	if (upper === null) {
 		return null;
@@ -232,9 +234,9 @@ const summaryOf = (state: ReleaseState): readonly Toned[] => {
 	const good = history.revisions.find(({completed, status}) => completed === true && status === 'deployed')?.revision ?? target.revision;
 	const count = history.anomalies.length;
 	return [
-		good === null ? toned('no revision completed', 'attention') : toned(`last good ${good}`, 'fine'),
-		...target.revision === null || target.revision === good ? [] : [toned(`a rollback would go to ${target.revision}`)],
-		...state.marked === null ? [] : [toned(`* ${state.marked} is marked`, 'accent')],
+		good === null ? toned('no successful revision', 'attention') : toned(`last good revision: ${good}`, 'fine'),
+		...target.revision === null || target.revision === good ? [] : [toned(`rollback target: revision ${target.revision}`)],
+		...state.marked === null ? [] : [toned(`* revision ${state.marked} marked`, 'accent')],
 		count === 0 ? toned('no anomalies', 'quiet') : toned(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
 	];
 };
@@ -242,11 +244,11 @@ const summaryOf = (state: ReleaseState): readonly Toned[] => {
 const detailOf = ({revision, description, fault, completed}: Revision, passedOver: ReadonlyArray<{readonly revision: number; readonly why: string}>): string | null => {
 	const why = passedOver.find(other => other.revision === revision)?.why ?? null;
 	const said = fault === null ? (description ?? '') : fault.message;
-	const parts = [said.trim(), ...why === null ? [] : [`no target for a rollback: ${why}`], ...completed === null && why === null && fault === null && said !== '' ? ['cannot tell whether it completed'] : []].filter(part => part !== '');
-	return parts.length === 0 ? null : `${revision ?? '·'}: ${parts.join(' · ')}`;
+	const parts = [said.trim(), ...why === null ? [] : [`not a rollback target: ${why}`], ...completed === null && why === null && fault === null && said !== '' ? ['unknown whether it completed'] : []].filter(part => part !== '');
+	return parts.length === 0 ? null : `Revision ${revision ?? '·'}: ${parts.join(' · ')}`;
 };
 
-/** The history as it is drawn; null until the release was read. */
+/** Returns null until the release has loaded. */
 export const selectHistory = (state: ReleaseState, {size, now, height}: Surroundings): HistoryModel | null => {
 	const opened = state.opened.value;
 	if (opened === null) {
@@ -256,7 +258,7 @@ export const selectHistory = (state: ReleaseState, {size, now, height}: Surround
 	const revisions = revisionsOf(state);
 	const time = serverNow({time: opened.serverTime, floor: opened.serverTimeIsFloor, at: state.opened.at ?? now}, now);
 	const cursor = Math.min(state.history.cursor, Math.max(revisions.length - 1, 0));
-	// A window around the cursor that is larger than any screen: long histories cost no more than short ones.
+	// Build only the rows within one screen of the cursor, so that long histories stay fast.
 	const from = Math.max(cursor - height, 0);
 	const rows: Array<RevisionModel | GapModel | ActModel> = [];
 	const acts = state.acts.value ?? [];
@@ -288,7 +290,7 @@ export const selectHistory = (state: ReleaseState, {size, now, height}: Surround
 		focus,
 		detail: current === undefined ? null : detailOf(current, opened.triage.target.passedOver),
 		summary: summaryOf(state),
-		anomalies: [...opened.history.anomalies.map(({message}) => message), ...state.acts.problem === null ? [] : [`What was done from this machine is not known: ${state.acts.problem.message}`]],
+		anomalies: [...opened.history.anomalies.map(({message}) => message), ...state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]],
 		machine: size.columns >= machineFrom ? {drawing: drawMachine(use), paths: pathLines(use).slice(0, height)} : null,
 	};
 };

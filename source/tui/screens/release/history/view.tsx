@@ -40,7 +40,7 @@ const cellWidth = (row: Model['rows'][number], key: Key): number => {
 const widthsFor = (columns: number, rows: Model['rows']): Widths => {
 	const widest = (key: Key, title: number): number => Math.min(Math.max(title, ...rows.map(row => cellWidth(row, key))), 22);
 	const [revision, status, when, took] = [widest('revision', 3), widest('status', 6), widest('when', 4), widest('took', 4)];
-	// The cursor stands in three columns, the rail with its spaces too; a gap follows each column.
+	// The cursor gutter and the timeline take three columns each, and a gap follows each table column.
 	let room = columns - 6 - revision - status - when - took - 6;
 	const take = (width: number, leave: number): number | null => {
 		if (room - width - 2 < leave) {
@@ -73,7 +73,7 @@ const titles = (widths: Widths): LineSpec => line(
 	...optional(words('CHART'), widths.chart, 'quiet'),
 	...optional(words('APP'), widths.app, 'quiet'),
 	...optional(words('WRITER'), widths.writer, 'quiet'),
-	piece(words('WHAT'), 'quiet'),
+	piece(words('DESCRIPTION'), 'quiet'),
 );
 
 const revisionLine = (row: ShownModel<RevisionModel>, widths: Widths, {cursor}: Glyphs): LineSpec => ({
@@ -99,7 +99,7 @@ const revisionLine = (row: ShownModel<RevisionModel>, widths: Widths, {cursor}: 
 	],
 });
 
-/** What we did stands in the columns of what Helm did, off the rail. */
+/** Journal entries use the same columns as revisions, with an arrow in place of the timeline node. */
 const actLine = (row: ShownModel<ActModel>, widths: Widths): LineSpec => line(
 	gap(widths.revision + 4),
 	piece(words('◂'), 'accent'),
@@ -142,7 +142,6 @@ const belowLines = ({detail, summary, anomalies}: Model, columns: number, room: 
 	return whole.length <= room ? whole : [summaryLine, ...told].slice(0, Math.max(room, 1));
 };
 
-/** Composes the revisions as a rail, and below it what is odd about them. */
 const historyBody = (model: Model, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const widths = widthsFor(columns, model.rows);
 	return pinnedLines({
@@ -154,7 +153,7 @@ const historyBody = (model: Model, columns: number, height: number, glyphs: Glyp
 	}, height);
 };
 
-/** The records of a release, newest first; on a wide terminal beside the machine that they went through. */
+/** Renders the revisions, newest first. A wide terminal also shows the state diagram. */
 export const HistoryView = ({model, columns, height}: Properties): ReactElement => {
 	const glyphs = useGlyphs();
 	if (model.machine === null) {
