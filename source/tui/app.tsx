@@ -15,7 +15,7 @@ import type {Show} from './show.ts';
 import {GlyphProvider} from './theme/context.ts';
 import type {Glyphs} from './theme/glyphs.ts';
 
-/** What the app hands out once it is mounted: ways to leave and to give the terminal away for a while. */
+/** Callbacks that exit or suspend the UI, available once the app has mounted. */
 export type Controls = {
 	readonly exit: () => void;
 	readonly suspend: (callback: () => void | Promise<void>) => Promise<void>;
@@ -29,7 +29,7 @@ type Properties = {
 	readonly onControls: (controls: Controls) => void;
 };
 
-/** The root of the tree: the store's state selected, redacted and drawn, and the one place where keys come in. */
+/** The root component. It renders the redacted store state and dispatches all keyboard input. */
 export const App = ({store, show, glyphs, now, onControls}: Properties): ReactElement => {
 	const frames = useMemo(() => createFrames(store.state, show), [store, show]);
 	const {frame, size} = useSyncExternalStore(store.subscribe, frames);

@@ -21,7 +21,7 @@ const Panel = ({model, columns, height}: ViewProperties<ScreenModel | ModalModel
 
 type Properties = {readonly frame: ShownModel<FrameSource>; readonly size: Size};
 
-/** A whole frame: exactly as high as the terminal, so that nothing scrolls. */
+/** Renders the whole UI at exactly the terminal height, so that the terminal never scrolls. */
 export const Frame = ({frame, size: {columns, rows}}: Properties): ReactElement => {
 	const glyphs = useGlyphs();
 	if (frame.kind === 'small') {

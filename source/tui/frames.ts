@@ -5,14 +5,12 @@ import type {RootState} from './root/state.ts';
 import type {Show} from './show.ts';
 import type {Size} from './state/size.ts';
 
-/** A frame ready to be drawn, for a terminal of this size. */
 export type ShownFrame = {readonly frame: ShownModel<FrameSource>; readonly size: Size};
 
 /**
-Turns the state into the frame that it is drawn as.
-
-A state that looks the same gives the very same frame: a tick of the clock or a step of a read that nobody can see then costs no drawing, which is most of what a key press costs.
-*/
+ * Returns a memoized function that derives the redacted frame from the state. Rendering is the main cost of an update,
+ * so a state change with no visible effect returns the previous frame object.
+ */
 export const createFrames = (state: () => RootState, show: Show): (() => ShownFrame) => {
 	let seen: RootState | null = null;
 	let last: ShownFrame | null = null;

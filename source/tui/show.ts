@@ -3,19 +3,19 @@ import type {Redactor} from '../core/redact/redactor.ts';
 import type {Shown} from '../core/text/shown.ts';
 import {roleKeys, type ShownModel} from './components/shown-model.ts';
 
-/** Turns the models of selectors into what views may draw. */
 export type Show = {
 	readonly model: <T>(model: T) => ShownModel<T>;
-	/** Forgets what was shown before: something new was learned, and old texts may hold it. */
+	/** Clears the cache. Call it when the redactor learns a new secret, which cached text may contain. */
 	readonly forget: () => void;
 };
 
-/** Texts that are kept; a screen has a few hundred. */
+/** One screen has a few hundred strings. */
 const limit = 5000;
 
 /**
-The one place where text leaves the terminal UI: every string of a model passes the redactor, whole, before any view can cut it. Line feeds inside of a text that has one line become a mark.
-*/
+ * All UI text passes through this sanitizer. It redacts each string in full, before a view can truncate it, and
+ * replaces newlines with a visible marker.
+ */
 export const createShow = (redactor: Redactor): Show => {
 	const shown = new Map<string, Shown>();
 

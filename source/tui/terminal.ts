@@ -1,8 +1,8 @@
-/** The terminal that the UI runs in; tests give their own. */
+/** The terminal that the UI runs in. Tests supply their own streams. */
 export type Terminal = {
 	readonly stdout: NodeJS.WriteStream;
 	readonly stdin: NodeJS.ReadStream;
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	/** Frames a second at most: in a burst of keys each waits for the next frame. */
+	/** The frame rate limit. During rapid input, each key press is rendered with the next frame. */
 	readonly maxFps: number;
 };

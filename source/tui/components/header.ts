@@ -17,21 +17,20 @@ import {
 	spread,
 } from './piece.ts';
 
-/** Where the person is, with what, and how fresh it is. */
 export type HeaderModel = {
 	readonly crumbs: readonly Shown[];
-	/** What of the last crumb: as `14 pending-upgrade`; null on screens that have none. */
+	/** Follows the last breadcrumb, for example with the revision and status. */
 	readonly title: {readonly text: Shown; readonly tone: Tone} | null;
 	readonly readOnly: Shown | null;
 	readonly helm: {readonly text: Shown; readonly tone: Tone};
-	/** What kind of world this is where it is not a live one: as `DEMO`. */
+	/** A badge such as `DEMO`, displayed when the data does not come from a live cluster. */
 	readonly mark: {readonly text: Shown; readonly tone: Tone} | null;
 	readonly fresh: {readonly text: Shown; readonly tone: Tone};
 };
 
 const ellipsis = words('…');
 
-/** Names of contexts can be as long as an ARN; the end tells them apart. */
+/** Keeps the end of the name, because long context names such as ARNs differ only there. */
 const shortContext = (text: Shown, columns: number): Shown => {
 	if (widthOf(text) <= columns) {
 		return text;
@@ -41,7 +40,7 @@ const shortContext = (text: Shown, columns: number): Shown => {
 	return joinShown([ellipsis, text.includes('/') && widthOf(last) < columns ? last : tailOf(text, columns - 1)]);
 };
 
-/** Ways to write the crumbs, from the longest to the shortest: the middle goes first. */
+/** Lists the breadcrumb layouts from longest to shortest. Middle entries are dropped first. */
 const crumbWays = (crumbs: readonly Shown[]): ReadonlyArray<readonly Shown[]> => {
 	const [first, ...rest] = crumbs;
 	const last = crumbs.at(-1);
@@ -68,7 +67,7 @@ const rightPieces = ({
 	gap(1),
 ];
 
-/** Composes the header: when it is narrow, the crumbs lose their middle first, then Helm's version goes. */
+/** On a narrow terminal, the breadcrumbs are shortened first and then the Helm version is hidden. */
 export const headerLine = (model: HeaderModel, columns: number, glyphs: Glyphs): LineSpec => {
 	const title = model.title === null ? [] : [gap(3), piece(model.title.text, model.title.tone)];
 	const between = gap(columns < 100 ? 2 : 3);
@@ -80,5 +79,4 @@ export const headerLine = (model: HeaderModel, columns: number, glyphs: Glyphs):
 	return spread(fitting.left, fitting.right, columns);
 };
 
-/** A line across the screen. */
 export const ruleLine = (columns: number, {rule}: Glyphs): LineSpec => ({pieces: [piece(repeatShown(rule, columns), 'quiet')]});

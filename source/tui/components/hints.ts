@@ -7,12 +7,12 @@ import {
 	piecesWidth,
 } from './piece.ts';
 
-/** One hint: a key and what it does in a word or two. */
+/** A key and its short label in the hint bar. */
 export type HintModel = {readonly key: Shown; readonly words: Shown};
 
 const hintPieces = ({key, words: label}: HintModel): Piece[] => [piece(key, 'accent'), piece(words(' ')), piece(label, 'quiet')];
 
-/** Composes the hint bar. The last hints (help, and the way out) always stay; others go from the end when it is narrow. */
+/** Pinned hints (help, back and quit) are always visible. The others are dropped from the end until the bar fits. */
 export const hintsLine = (hints: readonly HintModel[], last: readonly HintModel[], columns: number): LineSpec => {
 	const ending = last.flatMap(hint => [gap(2), ...hintPieces(hint)]);
 	const pieces: Piece[] = [gap(1)];

@@ -8,14 +8,13 @@ import {
 	spread,
 } from './piece.ts';
 
-/** A line that is being typed. */
+/** A text input. `before` and `after` are the text on either side of the caret. */
 export type InputModel = {readonly prompt: Shown; readonly before: Shown; readonly after: Shown; readonly aside: Shown | null};
 
-/** Composes a prompt with what was typed and the caret. */
 export const inputLine = ({prompt, before, after, aside}: InputModel, columns: number, {caret}: Glyphs): LineSpec => {
 	const right = aside === null ? [] : [piece(aside, 'quiet'), gap(1)];
 	const taken = widthOf(prompt) + widthOf(aside ?? words('')) + 6;
-	// A text too long for its room loses its start, so that the caret stays on screen.
+	// Long input is truncated at the start so that the caret stays visible.
 	const left = [gap(1), piece(prompt, 'accent'), gap(1), piece(tailOf(before, Math.max(columns - taken, 8)), 'strong'), piece(caret, 'accent'), piece(after, 'strong')];
 	return spread(left, right, columns);
 };

@@ -16,10 +16,10 @@ type Properties = {readonly spec: LineSpec; readonly columns: number};
 
 const samePieces = (a: readonly Piece[], b: readonly Piece[]): boolean => a.length === b.length && a.every((piece, index) => piece.text === b[index]!.text && piece.tone === b[index]!.tone);
 
-/** One drawn text a line keeps a key press cheap: an unchanged line is not drawn again, and no cell is a box of its own. */
+/** Each line is a single memoized `Text`, so a key press re-renders only changed lines and needs no per-cell layout. */
 export const Line = memo(({spec, columns}: Properties): ReactElement => {
 	const {draw} = useGlyphs();
-	// Drawn twice: a mark may be wider in this terminal, and a cut puts a new one in.
+	// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
 	const pieces = cutPieces(spec.pieces.map(({text, tone}) => ({text: draw(text), tone})), columns).map(({text, tone}) => ({text: draw(text), tone}));
 	if (spec.selected === true) {
 		return <Text inverse wrap='truncate'>{joinShown([...pieces, gap(columns - piecesWidth(pieces))].map(({text}) => text))}</Text>;

@@ -9,18 +9,17 @@ import {
 	piece,
 } from './piece.ts';
 
-/** A drawing made of pieces, and below it lines of three columns. */
+/** The state diagram and the status transitions of each revision. */
 export type DrawingModel = {
 	readonly drawing: ReadonlyArray<ReadonlyArray<{readonly text: Shown; readonly tone: Tone}>>;
 	readonly paths: ReadonlyArray<{readonly revision: Shown; readonly way: Shown; readonly note: Shown}>;
 };
 
-/** Composes a state machine and the ways that were gone through it. */
 export const drawingLines = ({drawing, paths}: DrawingModel): LineSpec[] => [
-	line(gap(1), piece(words('States of a revision; this release is at the one in brackets'), 'strong')),
+	line(gap(1), piece(words('Revision states (current state in brackets)'), 'strong')),
 	blankLine,
 	...drawing.map(row => line(gap(1), ...row.map(({text, tone}) => piece(text, tone)))),
 	blankLine,
-	line(gap(1), piece(words('The way of each revision'), 'strong')),
+	line(gap(1), piece(words('Transitions by revision'), 'strong')),
 	...paths.map(({revision, way, note}) => line(gap(1), piece(fit(revision, 5, 'right'), 'strong'), gap(2), piece(way), gap(2), piece(note, 'quiet'))),
 ];

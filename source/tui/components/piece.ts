@@ -7,36 +7,30 @@ import {
 import {cut, widthOf} from '../../core/text/width.ts';
 import type {Tone} from '../theme/tones.ts';
 
-/** A stretch of a line with one role. */
+/** A run of text with a single style. */
 export type Piece = {readonly text: Shown; readonly tone: Tone};
 
-/** One line of the screen, as data: views compose these, `Line` draws them. */
+/** One screen line as plain data, built by views and rendered by `Line`. */
 export type LineSpec = {readonly pieces: readonly Piece[]; readonly selected?: boolean};
 
-/** Text with a role. */
 export const piece = (text: Shown, tone: Tone = 'plain'): Piece => ({text, tone});
 
-/** A line of one piece or several. */
 export const line = (...pieces: readonly Piece[]): LineSpec => ({pieces});
 
 export const blankLine: LineSpec = {pieces: []};
 
-/** Columns beyond which what belongs together stands too far apart to be read as one line. */
+/** On wider lines, left-aligned and right-aligned text are too far apart to read together. */
 const readable = 120;
 
-/** The columns that prose and its asides are laid out in. */
 export const readableColumns = (columns: number): number => Math.min(columns, readable);
 
-/** So many spaces. */
 export const gap = (columns: number): Piece => piece(repeatShown(words(' '), columns));
 
-/** The title of a part of a screen. */
 export const heading = (text: Shown): LineSpec => line(gap(1), piece(text, 'strong'));
 
-/** The width of pieces side by side. */
 export const piecesWidth = (pieces: readonly Piece[]): number => pieces.reduce((sum, {text}) => sum + widthOf(text), 0);
 
-/** Cuts pieces to so many columns; the last that fits in part ends with the mark of a cut. */
+/** Truncates pieces to the given width. A partly visible piece ends with an ellipsis. */
 export const cutPieces = (pieces: readonly Piece[], columns: number): Piece[] => {
 	const kept: Piece[] = [];
 	let left = columns;
@@ -54,7 +48,7 @@ export const cutPieces = (pieces: readonly Piece[], columns: number): Piece[] =>
 
 const isBlank = ({text}: Piece): boolean => /^ *$/v.test(text);
 
-/** Joins neighbours of one role, and spaces with what stands beside them: each piece costs time to draw. */
+/** Merges adjacent pieces that share a style or are blank, because each piece adds rendering time. */
 export const mergePieces = (pieces: readonly Piece[]): Piece[] => {
 	const merged: Piece[] = [];
 	for (const next of pieces) {
@@ -71,7 +65,7 @@ export const mergePieces = (pieces: readonly Piece[]): Piece[] => {
 	return merged;
 };
 
-/** Puts one group of pieces at the left and one at the right end of a line; the left one gives way. */
+/** Aligns one group left and the other right. The left group is truncated if both do not fit. */
 export const spread = (left: readonly Piece[], right: readonly Piece[], columns: number): LineSpec => {
 	const room = columns - piecesWidth(right);
 	const kept = cutPieces(left, Math.max(room - 1, 0));

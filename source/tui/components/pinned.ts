@@ -7,25 +7,25 @@ import {
 	piece,
 } from './piece.ts';
 
-/** What stays, what scrolls. `focus` is the index in `middle` that must be seen; without it, the first line that is selected. */
+/** Only `middle` scrolls. `focus` is the index of the line to keep visible and defaults to the first selected line. */
 export type Pinned = {
 	readonly top: readonly LineSpec[];
 	readonly middle: readonly LineSpec[];
 	readonly bottom: readonly LineSpec[];
 	readonly focus?: number;
-	/** Whether an empty line sets the lower part off, where there is room. */
+	/** Whether to put a blank line above `bottom` when there is room. */
 	readonly spaced: boolean;
 };
 
-/** Lines below the focus that belong to it, or to what comes next. */
+/** The number of lines kept visible below the focused line. */
 const context = 3;
 
-/** The first line of a window of `height` over `count` lines: the first of all for as long as the focus is in sight. */
+/** Returns the index of the first visible line. It stays 0 until the focus nears the bottom of the viewport. */
 const windowTop = (focus: number, count: number, height: number): number => Math.max(0, Math.min(focus - Math.max(height - 1 - context, Math.floor(height / 2)), count - height));
 
 const more = (count: number): LineSpec => line(gap(3), piece(shown`⋮ ${count} more`, 'quiet'));
 
-/** The part of a long middle that is drawn; its ends say how much is not, unless the focus is there. */
+/** Returns the visible lines. Unless focused, the first and last are replaced by a count of the hidden lines. */
 const cutMiddle = (middle: readonly LineSpec[], focus: number, space: number): readonly LineSpec[] => {
 	const from = windowTop(focus, middle.length, space);
 	const visible = middle.slice(from, from + space);
@@ -41,10 +41,9 @@ const cutMiddle = (middle: readonly LineSpec[], focus: number, space: number): r
 };
 
 /**
-Lays out a body whose upper and lower part never scroll off: a verdict and what not to do must stand there whatever else is long.
-
-With room to spare the lower part follows the middle; without, the middle scrolls around its focus.
-*/
+ * Pins the top and bottom sections so that the diagnosis and warnings are always visible. The middle section scrolls
+ * around its focused line when it does not fit.
+ */
 export const pinnedLines = ({
 	top, middle, bottom, focus = Math.max(middle.findIndex(({selected}) => selected === true), 0), spaced,
 }: Pinned, height: number): LineSpec[] => {

@@ -3,7 +3,7 @@ import {fit, headOf, widthOf} from '../../core/text/width.ts';
 
 const ellipsis = words('…');
 
-/** `NAMESPACE/NAME` in so many columns: the namespace gives way first, from its end. */
+/** Fits `NAMESPACE/NAME` to the given width, truncating the namespace first. */
 export const fitQualified = (namespace: Shown | null, name: Shown, columns: number): Shown => {
 	const whole = namespace === null ? name : shown`${namespace}/${name}`;
 	if (namespace === null || widthOf(whole) <= columns) {

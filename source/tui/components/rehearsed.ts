@@ -14,7 +14,7 @@ import {
 } from './piece.ts';
 import {pinnedLines} from './pinned.ts';
 
-/** What every rehearsal says, of one release or of several. */
+/** The summary shared by single-release plans and group plans. */
 export type RehearsedText = {
 	readonly glyph: keyof Glyphs['status'];
 	readonly tone: Tone;
@@ -30,13 +30,14 @@ type Space = {readonly columns: number; readonly height: number; readonly glyphs
 
 type Note = {readonly text: Shown; readonly current: boolean};
 
-/** Something else to know, as a line that the cursor can be on. */
 export const noteLines = ({text, current}: Note, columns: number, glyphs: Glyphs): LineSpec[] => wrap(text, Math.max(columns - 5, 16)).map((row, index) => ({
 	pieces: [...cursorPieces(current && index === 0, glyphs), piece(row)],
 	selected: current,
 }));
 
-/** Lays out a rehearsal: verdict and place above, with `counts` below them, and why the line under the cursor stands there below `middle`. */
+/**
+ * Lays out a plan with the preflight result on top, `middle` scrolling, and details of the selected line at the bottom.
+ */
 export const rehearsedLines = (text: RehearsedText, middle: readonly LineSpec[], {columns, height, glyphs}: Space): LineSpec[] => {
 	const detail = text.detail.flatMap(row => paragraph(row, columns, {hanging: 3, tone: 'quiet'}));
 	const verdict = [gap(1), piece(glyphs.status[text.glyph], text.tone), gap(1), piece(text.verdict, text.tone)];
@@ -45,7 +46,7 @@ export const rehearsedLines = (text: RehearsedText, middle: readonly LineSpec[],
 	return pinnedLines({
 		top: [spread(verdict, digest, columns), line(below, piece(text.where, 'strong')), text.counts === null ? blankLine : line(below, piece(text.counts, 'quiet'))],
 		middle,
-		// Two lines are kept for it; more where the plan leaves room.
+		// The details get two lines, or more if the plan is short.
 		bottom: height > 14 && detail.length > 0 ? [blankLine, ...detail.slice(0, Math.max(height - middle.length - 4, 2))] : [],
 		spaced: false,
 	}, height);

@@ -11,7 +11,7 @@ type Properties = {
 	readonly height: number;
 };
 
-/** A sentence in place of a text: what is being read, or why it could not be, and what to do. */
+/** Displays a loading message or an error in place of the screen content. */
 export const SaidView = ({model: {title, hint, tone}, columns, height}: Properties): ReactElement => <Lines
 	lines={[blankLine, ...paragraph(title, columns, {tone}), ...hint === null ? [] : paragraph(hint, columns)]}
 	columns={columns}

@@ -7,7 +7,6 @@ import {
 	piecesWidth,
 } from './piece.ts';
 
-/** The tabs of a release, each with the digit that opens it. */
 export type TabsModel = ReadonlyArray<{readonly digit: Shown; readonly label: Shown; readonly current: boolean}>;
 
 const tabPieces = ({digit, label, current}: TabsModel[number], wide: boolean): Piece[] => [
@@ -15,7 +14,7 @@ const tabPieces = ({digit, label, current}: TabsModel[number], wide: boolean): P
 	...current || wide ? [piece(words(' ')), piece(label, current ? 'accent' : 'plain')] : [],
 ];
 
-/** Composes the tabs; on a narrow terminal only the current one keeps its name. */
+/** On a narrow terminal, only the active tab keeps its label. */
 export const tabsLine = (tabs: TabsModel, columns: number): LineSpec => {
 	const compose = (wide: boolean): Piece[] => [gap(1), ...tabs.flatMap((tab, index) => [...index === 0 ? [] : [gap(2)], ...tabPieces(tab, wide)])];
 	const wide = compose(true);

@@ -15,20 +15,19 @@ import {
 	piece,
 } from './piece.ts';
 
-/** The visible part of a long text; lines are whole, they are cut here, after redaction. */
+/** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
 export type PaneView = {
 	readonly lines: readonly Shown[];
-	/** What stands beside each line, behind a wall, and the columns of each side; null where there is one text. */
+	/** The right-hand lines and the width of each side in a split view; otherwise null. */
 	readonly beside: {readonly lines: readonly Shown[]; readonly columns: number} | null;
 	readonly left: number;
 	readonly wrap: boolean;
 	readonly cursorAt: number | null;
 	readonly matchAt: number | null;
-	/** The role of each line; null when all are plain. */
+	/** The style of each line, or null if all are unstyled. */
 	readonly tones: readonly Tone[] | null;
 };
 
-/** What is left of a text without its first columns. */
 const dropColumns = (text: Shown, columns: number): Shown => {
 	let at = 0;
 	let width = 0;
@@ -44,10 +43,10 @@ const dropColumns = (text: Shown, columns: number): Shown => {
 	return columns === 0 ? text : sliceShown(text, at);
 };
 
-/** What stands before a line's own words: spaces, and a mark such as `-`, `+` or `▲`. */
+/** Matches leading spaces and a marker such as `-`, `+` or `▲`. */
 const lead = /^ *[+\-<>▲◆✔✖] /v;
 
-/** Wraps a line; further rows stand below its words, not below its mark. */
+/** Wraps a line and aligns continuation rows with the text after its marker. */
 const hanging = (text: Shown, room: number): readonly Shown[] => {
 	const {length} = lead.exec(text)?.[0] ?? '';
 	return length === 0 || length > room / 2
@@ -55,7 +54,7 @@ const hanging = (text: Shown, room: number): readonly Shown[] => {
 		: wrap(sliceShown(text, length), room - length).map((row, index) => joinShown([index === 0 ? sliceShown(text, 0, length) : gap(length).text, row]));
 };
 
-/** Pans over a line of a comparison: the mark that tells its side stays. */
+/** Scrolls a diff line horizontally while keeping its marker visible. */
 const pannedBesideMark = (text: Shown, left: number): Shown => {
 	const {length} = lead.exec(text)?.[0] ?? /^ {0,2}/v.exec(text)![0];
 	return joinShown([sliceShown(text, 0, length), dropColumns(sliceShown(text, length), left)]);
@@ -66,7 +65,6 @@ const rowsOf = (text: Shown, {wrap: wraps, left, cursorAt}: PaneView, room: numb
 	return rows.length === 0 ? [words('')] : rows;
 };
 
-/** One line of a text, or of two beside each other, as rows of pieces. */
 const linePieces = (pane: PaneView, index: number, {room, tone, wall}: {readonly room: number; readonly tone: Tone; readonly wall: Shown}): ReadonlyArray<readonly Piece[]> => {
 	const text = pane.lines[index]!;
 	if (pane.beside === null) {
@@ -80,7 +78,6 @@ const linePieces = (pane: PaneView, index: number, {room, tone, wall}: {readonly
 	]);
 };
 
-/** Composes the rows of a text pane. */
 export const paneLines = (pane: PaneView, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const room = columns - 3;
 	const lines: LineSpec[] = [];

@@ -9,7 +9,7 @@ import {SaidView} from './said-view.tsx';
 import type {ViewProperties} from './shown-model.ts';
 import {paneLines, type PaneView} from './text-pane.ts';
 
-/** A long text under its title; `aside` says in one line how to read it, null where that needs no saying. */
+/** Scrollable text with a title. `where` is the scroll position and `aside` is an optional legend. */
 export type TextViewModel = {
 	readonly title: Shown;
 	readonly where: Shown;
@@ -20,7 +20,7 @@ export type TextViewModel = {
 
 type Properties = {readonly model: TextViewModel; readonly columns: number; readonly height: number};
 
-/** Draws a long text: values, a manifest, what differs. */
+/** Renders scrollable text such as values, a manifest or a diff. */
 export const TextView = ({model: {title, where, aside, pane, tones}, columns, height}: Properties): ReactElement => {
 	const glyphs = useGlyphs();
 	const head = spread([gap(1), piece(title, 'strong')], [piece(where, 'quiet'), gap(1)], columns);

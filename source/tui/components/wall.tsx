@@ -4,10 +4,10 @@ import {joinShown, shown, words} from '../../core/text/shown.ts';
 import {useGlyphs} from '../theme/context.ts';
 import {toneProps} from '../theme/tones.ts';
 
-/** Columns that a wall takes, with a space on each side. */
+/** Includes one space on each side. */
 export const wallWidth = 3;
 
-/** The wall between two panes, drawn as one text: each text of a frame costs time to lay out. */
+/** The vertical line between two panes. It is a single `Text` because each element adds layout time. */
 export const Wall = ({height}: {readonly height: number}): ReactElement => {
 	const {wall} = useGlyphs();
 	return (

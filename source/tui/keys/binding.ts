@@ -2,10 +2,9 @@ import type {Action} from '../../actions/action.ts';
 import {actionKey, type KeyGroup, keyTable, type Verb} from './table.ts';
 
 /**
-A verb in force on a screen or modal, as data.
-
-`hint` is null where the hint bar does not name it. `unavailable` is the reason why it cannot be used now, null when it can: a press then shows the reason instead of doing nothing.
-*/
+ * A key binding of a screen or modal. A null `hint` hides it from the hint bar. If `unavailable` is set, pressing the
+ * key displays that reason instead of running the command.
+ */
 export type Binding = {
 	readonly verb: Verb;
 	readonly keys: readonly string[];
@@ -17,13 +16,13 @@ export type Binding = {
 };
 
 type Choices = {
-	/** True for the table's own hint, or other words for this screen. */
+	/** True uses the default hint from the key table; a string overrides it. */
 	readonly hint?: boolean | string;
 	readonly label?: string;
 	readonly unavailable?: string | null;
 };
 
-/** Puts a verb of the key table, or an action, in force. */
+/** Creates a binding for a key table entry or an action. */
 export const bind = (source: Verb | Action, {hint = false, label, unavailable = null}: Choices = {}): Binding => {
 	const [verb, key] = typeof source === 'string' ? [source, keyTable[source]] : [source.name as Verb, actionKey(source)];
 	return {
@@ -37,10 +36,8 @@ export const bind = (source: Verb | Action, {hint = false, label, unavailable = 
 	};
 };
 
-/** Moving in a list or a text; the same keys everywhere. */
 export const moving: readonly Binding[] = (['down', 'up', 'page-down', 'page-up', 'first', 'last'] as const).map(verb => bind(verb));
 
-/** The binding that a key press means, by the first that lists it. */
 export const bindingFor = (bindings: readonly Binding[], name: string): Binding | null => bindings.find(({keys}) => keys.includes(name)) ?? null;
 
 const shownKeys: Readonly<Record<string, string>> = {
@@ -58,5 +55,4 @@ const shownKeys: Readonly<Record<string, string>> = {
 	'shift-tab': 'Shift-Tab',
 };
 
-/** A key's name as hints and help write it. */
 export const keyLabel = (name: string): string => shownKeys[name] ?? name;

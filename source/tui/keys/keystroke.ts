@@ -1,11 +1,10 @@
 /**
-One key press, whatever chunk it arrived in.
-
-`name` is what bindings are written in: a grapheme as typed (`j`, `G`, `/`), or a word (`enter`, `escape`, `tab`, `shift-tab`, `space`, `up`, `page-down`, `backspace`, `ctrl-d`). `text` is what a text field inserts, null for a key that types nothing.
-*/
+ * A single key press. Bindings match on `name`, which is a grapheme (`j`, `G`, `/`) or a key name (`enter`,
+ * `shift-tab`, `ctrl-d`). `text` is what a text input inserts, or null for a non-printing key.
+ */
 export type Keystroke = {readonly name: string; readonly text: string | null};
 
-/** The flags that Ink gives beside a chunk of input; the part of its type that we read. */
+/** The key flags that Ink passes to a `useInput` handler, limited to those used here. */
 export type KeyFlags = {
 	readonly upArrow: boolean;
 	readonly downArrow: boolean;
@@ -84,16 +83,16 @@ const fromGrapheme = (grapheme: string): Keystroke[] => {
 };
 
 /**
-Splits what one read of the terminal gave into key presses.
-
-A slow link or a fast typist delivers several keys as one chunk (`web` and Enter as `web\r`), and Ink hands such a chunk on as a single input without flags (seen with Ink 8); taken as one key it would be lost. Graphemes stay whole. A carriage return and line feed that arrive as one grapheme are one Enter.
-*/
+ * Splits a chunk of terminal input into key presses, keeping graphemes intact and treating CRLF as one Enter.
+ * With a slow connection or fast typing, several keys arrive together (`web\r`). Ink 8 passes such a chunk as a single
+ * input without flags, which would match no binding.
+ */
 export const splitKeystrokes = (input: string, flags: KeyFlags): Keystroke[] => {
 	const flagged = named.find(([flag]) => flags[flag]);
 	if (flagged !== undefined) {
 		const [, name] = flagged;
 		const key: Keystroke = {name: name === 'tab' && flags.shift ? 'shift-tab' : name, text: null};
-		// Two Escapes in a row arrive as one with Alt.
+		// Two quick Escape presses arrive as Alt+Escape.
 		return name === 'escape' && flags.meta ? [key, key] : [key];
 	}
 
@@ -102,6 +101,7 @@ export const splitKeystrokes = (input: string, flags: KeyFlags): Keystroke[] => 
 	}
 
 	const keys = [...graphemes.segment(input)].flatMap(({segment}) => fromGrapheme(segment));
-	// A terminal sends Escape and a key right after it in the same bytes as that key with Alt; no key of ours has Alt.
+	// Escape followed by a key sends the same bytes as Alt plus that key. No binding uses Alt, so treat it as two
+	// presses.
 	return flags.meta && keys.length > 0 ? [{name: 'escape', text: null}, ...keys] : keys;
 };

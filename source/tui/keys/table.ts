@@ -1,19 +1,19 @@
 import type {Action} from '../../actions/action.ts';
 import {listActions, type ActionName} from '../../actions/registry.ts';
 
-/** Groups of the key table, in the order in which help lists them. */
+/** The help screen lists the groups in this order. */
 export const keyGroups = ['look', 'act', 'move', 'everywhere'] as const;
 
 export type KeyGroup = typeof keyGroups[number];
 
 type Key = {
 	readonly keys: readonly string[];
-	/** What it does, for help and palette: a verb first, no full stop. */
+	/** The description in help and the command palette. It starts with a verb and has no final period. */
 	readonly label: string;
 	/** One or two words for the hint bar. */
 	readonly hint: string;
 	readonly group: KeyGroup;
-	/** Whether it leads to a change in the cluster; unavailable with `--read-only`. */
+	/** Whether the key can lead to a cluster change. Such keys are disabled by `--read-only`. */
 	readonly danger: boolean;
 };
 
@@ -33,22 +33,21 @@ export const actionKey = ({key: {key, label, hint, opens}}: Action): Key => ({ke
 const actionKeys = Object.fromEntries(listActions().map(action => [action.name, actionKey(action)])) as Record<ActionName, Key>;
 
 /**
-Every key of the terminal UI, by the verb that it stands for.
-
-A screen says which verbs are in force and which of them are not available and why; hint bar, help, palette and the readme's table are made from this one table, so a key means the same everywhere.
-*/
+ * All keys of the terminal UI, by command. The hint bar, help, command palette and key documentation are generated from
+ * this table, so a key means the same on every screen.
+ */
 export const keyTable = {
 	down: move(['j', 'down'], 'down'),
 	up: move(['k', 'up'], 'up'),
-	'page-down': move(['ctrl-d', 'page-down'], 'a page down'),
-	'page-up': move(['ctrl-u', 'page-up'], 'a page up'),
-	first: move(['g', 'home'], 'to the first'),
-	last: move(['G', 'end'], 'to the last'),
-	left: move(['h', 'left'], 'pan left'),
-	right: move(['l', 'right'], 'pan right'),
+	'page-down': move(['ctrl-d', 'page-down'], 'page down'),
+	'page-up': move(['ctrl-u', 'page-up'], 'page up'),
+	first: move(['g', 'home'], 'go to top'),
+	last: move(['G', 'end'], 'go to bottom'),
+	left: move(['h', 'left'], 'scroll left'),
+	right: move(['l', 'right'], 'scroll right'),
 	'next-tab': move(['tab'], 'next tab'),
 	'previous-tab': move(['shift-tab'], 'previous tab'),
-	'tab-decision': move(['1'], 'decision'),
+	'tab-decision': move(['1'], 'triage'),
 	'tab-history': move(['2'], 'history'),
 	'tab-drift': move(['3'], 'drift'),
 	'tab-live': move(['4'], 'live'),
@@ -57,57 +56,57 @@ export const keyTable = {
 	'tab-hooks': move(['7'], 'hooks'),
 	'tab-record': move(['8'], 'record'),
 
-	open: look(['enter'], 'open what the cursor is on', 'open'),
+	open: look(['enter'], 'open the selected item', 'open'),
 	sort: look(['s'], 'sort by the next column', 'sort'),
-	evidence: look(['o'], 'open the evidence: the record that it was seen in', 'evidence'),
-	runbook: look(['b'], 'read the runbook page', 'runbook page'),
+	evidence: look(['o'], 'open the release record with the evidence', 'evidence'),
+	runbook: look(['b'], 'open the runbook page', 'runbook'),
 	next: look([']'], 'next finding or difference, newer revision', 'next'),
 	previous: look(['['], 'previous finding or difference, older revision', 'previous'),
 	wrap: look(['w'], 'wrap long lines', 'wrap'),
-	fold: look(['z'], 'unfold or fold what is harmless in an object, with the reasons', 'unfold'),
-	all: look(['u'], 'computed values, chart defaults included; unfold all objects', 'computed'),
-	yaml: look(['E'], 'a whole object as YAML, stored beside live', 'yaml'),
-	mark: look(['space'], 'mark a revision; with a second one, what differs between them', 'mark'),
-	diff: look(['d'], 'what differs from the revision before', 'diff'),
-	server: look(['M'], 'compare by the API server, in a dry run', 'server method'),
-	machine: look(['m'], 'draw the state machine', 'machine'),
+	fold: look(['z'], 'expand or collapse ignored differences in a resource', 'expand'),
+	all: look(['u'], 'show computed values, or expand all resources', 'computed'),
+	yaml: look(['E'], 'compare the stored and live YAML of a resource', 'yaml'),
+	mark: look(['space'], 'mark two revisions to compare them', 'mark'),
+	diff: look(['d'], 'compare with the previous revision', 'diff'),
+	server: look(['M'], 'compare using a server-side dry run', 'server diff'),
+	machine: look(['m'], 'show the state machine', 'states'),
 	copy: look(['y'], 'copy the command', 'copy command'),
 
 	...actionKeys,
 	'keep-history': {
-		keys: ['H'], label: 'rehearse again with what goes kept: the records, or objects at an uninstall', hint: 'keep history', group: 'act', danger: true,
+		keys: ['H'], label: 'replan, keeping the release history or resources', hint: 'keep history', group: 'act', danger: true,
 	},
 	dependents: {
-		keys: ['W'], label: 'take in the releases that depend on these', hint: 'with dependents', group: 'act', danger: false,
+		keys: ['W'], label: 'include dependent releases', hint: 'with dependents', group: 'act', danger: false,
 	},
 	acknowledge: {
-		keys: ['a'], label: 'acknowledge what the plan stops at', hint: 'acknowledge', group: 'act', danger: true,
+		keys: ['a'], label: 'acknowledge the selected blocker', hint: 'acknowledge', group: 'act', danger: true,
 	},
 	run: {
-		keys: ['r'], label: 'run the plan: asks for the name of the release', hint: 'run', group: 'act', danger: true,
+		keys: ['r'], label: 'run the plan (asks for the release name)', hint: 'run', group: 'act', danger: true,
 	},
 	force: {
-		keys: ['F'], label: 'rehearse again with fields of others taken (--force-conflicts)', hint: 'take by force', group: 'act', danger: true,
+		keys: ['F'], label: 'replan with --force-conflicts to take field ownership', hint: 'force conflicts', group: 'act', danger: true,
 	},
 	'skip-watch': {
-		keys: ['S'], label: 'stop watching the records', hint: 'stop watching', group: 'act', danger: false,
+		keys: ['S'], label: 'stop watching the release records', hint: 'stop watching', group: 'act', danger: false,
 	},
 	'client-dead': {
-		keys: ['K'], label: 'say that the client is dead, and why', hint: 'client is dead', group: 'act', danger: false,
+		keys: ['K'], label: 'confirm that the Helm client is dead', hint: 'client is dead', group: 'act', danger: false,
 	},
 
 	filter: everywhere(['/'], 'filter or search', 'filter'),
 	'next-match': everywhere(['n'], 'next match', 'next match'),
 	'previous-match': everywhere(['N'], 'previous match', 'previous match'),
-	palette: everywhere([':'], 'all commands', 'commands'),
-	help: everywhere(['?'], 'the keys of this screen', 'help'),
+	palette: everywhere([':'], 'open the command palette', 'commands'),
+	help: everywhere(['?'], 'show the keys for this screen', 'help'),
 	back: everywhere(['escape'], 'back', 'back'),
-	reload: everywhere(['ctrl-r'], 'read again', 'read again'),
-	redraw: everywhere(['ctrl-l'], 'draw the screen again', 'redraw'),
-	suspend: everywhere(['ctrl-z'], 'stop the program; fg brings it back', 'suspend'),
-	stop: everywhere(['ctrl-c'], 'stop what runs, then quit', 'stop'),
+	reload: everywhere(['ctrl-r'], 'refresh', 'refresh'),
+	redraw: everywhere(['ctrl-l'], 'redraw the screen', 'redraw'),
+	suspend: everywhere(['ctrl-z'], 'suspend (resume with fg)', 'suspend'),
+	stop: everywhere(['ctrl-c'], 'cancel the running operation, or quit', 'stop'),
 	quit: everywhere(['q'], 'quit', 'quit'),
 } as const satisfies Record<string, Key>;
 
-/** What a key press means. */
+/** The id of the command that a key triggers. */
 export type Verb = keyof typeof keyTable;

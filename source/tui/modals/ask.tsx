@@ -12,14 +12,13 @@ import type {Question} from '../state/question.ts';
 import {useGlyphs} from '../theme/context.ts';
 import type {Glyphs} from '../theme/glyphs.ts';
 
-/** A question that wants words typed, one step after the other. */
 type AskState = {
 	readonly kind: 'ask';
 	readonly question: Question;
-	/** Answers to the steps before this one. */
+	/** The answers to the previous steps. */
 	readonly given: readonly string[];
 	readonly line: LineEdit;
-	/** Why the last Enter was not taken; null when nothing is wrong. */
+	/** The validation error for the last submitted answer, if any. */
 	readonly wrong: string | null;
 };
 
@@ -31,11 +30,10 @@ type AskModel = {
 	readonly before: string;
 	readonly after: string;
 	readonly wrong: string | null;
-	/** As `1 of 2`; null for a single step. */
+	/** Progress such as `1 of 2`, or null if there is only one step. */
 	readonly step: string | null;
 };
 
-/** The question as it is drawn. */
 const selectAsk = (state: AskState): AskModel => {
 	const {title, lines, steps} = state.question;
 	return {
@@ -53,11 +51,11 @@ const answer = (state: AskState): ModalOutcome<AskState> => {
 	const step = state.question.steps[state.given.length];
 	const text = state.line.text.trim();
 	if (step === undefined || text === '') {
-		return stay({...state, wrong: 'Nothing is typed yet.'});
+		return stay({...state, wrong: 'Type an answer, or press Escape to cancel.'});
 	}
 
 	if (step.expected !== null && text !== step.expected) {
-		return stay({...state, wrong: `That is not ${step.expected}. Nothing was done.`});
+		return stay({...state, wrong: `That does not match ${step.expected}. Nothing was changed.`});
 	}
 
 	const given = [...state.given, text];
@@ -68,7 +66,6 @@ const answer = (state: AskState): ModalOutcome<AskState> => {
 		});
 };
 
-/** Takes letters; Enter is taken only when they are what is wanted. */
 const updateAsk = (state: AskState, event: ModalEvent): ModalOutcome<AskState> => {
 	switch (event.kind) {
 		case 'key': {
@@ -85,7 +82,7 @@ const updateAsk = (state: AskState, event: ModalEvent): ModalOutcome<AskState> =
 				return answer(state);
 			}
 
-			return event.verb === 'back' ? close(state, {kind: 'flash', tone: 'said', text: 'Cancelled. Nothing was done.'}) : stay(state);
+			return event.verb === 'back' ? close(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'}) : stay(state);
 		}
 	}
 };
@@ -97,7 +94,7 @@ export const askModal: Modal<AskState, AskModel, Pick<AskState, 'question'>> = {
 	update: updateAsk,
 	select: selectAsk,
 	bindings: [
-		bind('open', {hint: 'answer', label: 'give the answer'}),
+		bind('open', {hint: 'submit', label: 'submit the answer'}),
 		bind('back', {hint: 'cancel', label: 'cancel'}),
 	],
 	footerRows({question: {title, lines}}, {columns, rows}) {
@@ -108,7 +105,7 @@ export const askModal: Modal<AskState, AskModel, Pick<AskState, 'question'>> = {
 	},
 };
 
-/** Composes the panel of a question: what is asked, why, and the line to answer in, which always stays. */
+/** The explanation is truncated if necessary, so that the input line is always visible. */
 const askLines = (model: ShownModel<AskModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const above = [ruleLine(columns, glyphs), ...paragraph(model.title, columns, {tone: 'strong'}), ...model.lines.flatMap(text => paragraph(text, columns))];
 	const below = [
@@ -120,5 +117,4 @@ const askLines = (model: ShownModel<AskModel>, columns: number, height: number, 
 	return [...above.slice(0, Math.max(height - below.length, 1)), ...below];
 };
 
-/** A question at the foot of the screen that it is about. */
 export const AskView = ({model, columns, height}: ViewProperties<AskModel>): ReactElement => <Lines lines={askLines(model, columns, height, useGlyphs())} columns={columns} height={height}/>;

@@ -7,19 +7,18 @@ import {aroundCaret, edit, type LineEdit, lineOf, paste} from '../state/line-edi
 import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../state/modal.ts';
 import {useGlyphs} from '../theme/context.ts';
 
-/** The line in which a filter or a search is typed; the screen below follows each letter. */
+/** The filter or search input. `before` is the query to restore on cancel. */
 type FilterState = {readonly kind: 'filter'; readonly prompt: string; readonly line: LineEdit; readonly before: string};
 
 type FilterModel = {readonly kind: 'filter'; readonly prompt: string; readonly before: string; readonly after: string};
 
-/** The filter's line as it is drawn. */
 const selectFilter = (state: FilterState): FilterModel => ({kind: 'filter', prompt: state.prompt, ...aroundCaret(state.line)});
 
 const typed = (state: FilterState, line: LineEdit | null): ModalOutcome<FilterState> => line === null
 	? stay(state)
 	: (line.text === state.line.text ? stay({...state, line}) : stay({...state, line}, {kind: 'filtered', text: line.text}));
 
-/** Each change reaches the screen at once; Enter keeps it, Escape puts back what was there before. */
+/** Applies each edit to the screen immediately. Enter keeps the query and Escape restores the previous one. */
 const updateFilter = (state: FilterState, event: ModalEvent): ModalOutcome<FilterState> => {
 	if (event.kind === 'key') {
 		return typed(state, edit(state.line, event.key));
@@ -51,15 +50,14 @@ export const filterModal: Modal<FilterState, FilterModel, {readonly text: string
 	update: updateFilter,
 	select: selectFilter,
 	bindings: [
-		bind('open', {hint: 'keep', label: 'keep the filter'}),
-		bind('back', {hint: 'as before', label: 'the filter as it was'}),
+		bind('open', {hint: 'apply', label: 'apply the filter'}),
+		bind('back', {hint: 'cancel', label: 'restore the previous filter'}),
 		{...bind('down'), keys: ['down']},
 		{...bind('up'), keys: ['up']},
 	],
 	footerRows: () => 1,
 };
 
-/** The line in which a filter is typed. */
 export const FilterView = ({model, columns}: ViewProperties<FilterModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	return <Lines lines={[inputLine({...model, aside: null}, columns, glyphs)]} columns={columns} height={1}/>;

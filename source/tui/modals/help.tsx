@@ -10,19 +10,19 @@ import {type KeyGroup, keyGroups, type Verb} from '../keys/table.ts';
 import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../state/modal.ts';
 import {moveTop} from '../state/scroll.ts';
 
-/** The keys of a screen, taken from the bindings in force when help was opened. */
+/** `bindings` are the key bindings that were active when help was opened. */
 type HelpState = {readonly kind: 'help'; readonly title: string; readonly bindings: readonly Binding[]; readonly top: number};
 
-/** One line of the page: a group's title, or keys with what they do, and why they cannot be used now. */
+/** One line of help: a group heading or a key binding. */
 type HelpEntry = {readonly keys: string; readonly label: string; readonly unavailable: string | null; readonly heading: boolean};
 
 type HelpModel = {readonly kind: 'help'; readonly title: string; readonly entries: readonly HelpEntry[]; readonly more: string | null};
 
 const groupTitles: Readonly<Record<KeyGroup, string>> = {
-	move: 'Move', everywhere: 'Everywhere', look: 'Look', act: 'Act (each opens a plan or a question)',
+	move: 'Navigation', everywhere: 'Global', look: 'View', act: 'Actions (each opens a plan or a prompt)',
 };
 
-/** Verbs that share a line: they are one thing in two directions. */
+/** Related commands that share one line in help. */
 const together: ReadonlyArray<readonly Verb[]> = [
 	['down', 'up'],
 	['page-down', 'page-up'],
@@ -46,7 +46,6 @@ const linesOf = (members: readonly Binding[]): readonly HelpEntry[] => members.f
 	return all[0] === binding ? [entryOf(all)] : [];
 });
 
-/** All lines of the page. */
 const helpEntries = ({bindings}: HelpState): readonly HelpEntry[] => keyGroups.flatMap(group => {
 	const members = bindings.filter(binding => binding.group === group);
 	return members.length === 0
@@ -59,7 +58,6 @@ const helpEntries = ({bindings}: HelpState): readonly HelpEntry[] => keyGroups.f
 		];
 });
 
-/** The page as it is drawn. */
 const selectHelp = (state: HelpState, height: number): HelpModel => {
 	const all = helpEntries(state);
 	const top = Math.min(state.top, Math.max(all.length - (height - 2), 0));
@@ -69,13 +67,12 @@ const selectHelp = (state: HelpState, height: number): HelpModel => {
 	};
 };
 
-/** Scrolls the page, or closes it. */
 const updateHelp = (state: HelpState, event: ModalEvent, height: number): ModalOutcome<HelpState> => {
 	if (event.kind !== 'verb') {
 		return stay(state);
 	}
 
-	// The title and an empty line stay above.
+	// The title and the blank line below it do not scroll.
 	return event.verb === 'back' ? close(state) : stay({...state, top: moveTop(state.top, event.verb, helpEntries(state).length, height - 2) ?? state.top});
 };
 
@@ -90,11 +87,10 @@ export const helpModal: Modal<HelpState, HelpModel, Pick<HelpState, 'title' | 'b
 
 const keysWidth = 25;
 
-/** The keys of the screen below, by group. */
 export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): ReactElement => {
-	const title = spread([gap(1), piece(words('Keys of '), 'strong'), piece(model.title, 'strong')], model.more === null ? [] : [piece(model.more, 'quiet'), gap(1)], columns);
+	const title = spread([gap(1), piece(words('Keys: '), 'strong'), piece(model.title, 'strong')], model.more === null ? [] : [piece(model.more, 'quiet'), gap(1)], columns);
 	const entries = model.entries.map((entry): LineSpec => entry.heading
 		? line(gap(1), piece(entry.label, 'strong'))
-		: line(gap(3), piece(fit(entry.keys, keysWidth), entry.unavailable === null ? 'accent' : 'quiet'), piece(entry.label, entry.unavailable === null ? 'plain' : 'quiet'), ...entry.unavailable === null ? [] : [piece(words('  not now: '), 'quiet'), piece(entry.unavailable, 'attention')]));
+		: line(gap(3), piece(fit(entry.keys, keysWidth), entry.unavailable === null ? 'accent' : 'quiet'), piece(entry.label, entry.unavailable === null ? 'plain' : 'quiet'), ...entry.unavailable === null ? [] : [piece(words('  unavailable: '), 'quiet'), piece(entry.unavailable, 'attention')]));
 	return <Lines lines={[title, blankLine, ...entries]} columns={columns} height={height}/>;
 };

@@ -8,20 +8,19 @@ import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../st
 import type {Toned} from '../state/model.ts';
 import {moveTop} from '../state/scroll.ts';
 
-/** The state machine drawn, where the history has no room for it. */
+/** The state diagram as a modal, for terminals too narrow to fit it beside the history. */
 type MachineState = {readonly kind: 'machine'; readonly use: MachineUse; readonly top: number};
 
 type MachineModel = {
 	readonly kind: 'machine';
 	readonly drawing: ReadonlyArray<readonly Toned[]>;
-	/** How each revision went, newest first. */
+	/** The status transitions of each revision, newest first. */
 	readonly paths: readonly PathLine[];
 };
 
-/** Lines above the paths: a title, the drawing, and the paths' own title. */
+/** The rows used by the diagram and its two headings. */
 const linesAbove = 9;
 
-/** The drawing as it is drawn. */
 const selectMachine = ({use, top}: MachineState, height: number): MachineModel => {
 	const from = Math.min(top, Math.max(use.paths.length - (height - linesAbove), 0));
 	return {
@@ -31,7 +30,6 @@ const selectMachine = ({use, top}: MachineState, height: number): MachineModel =
 	};
 };
 
-/** Scrolls the ways of the revisions, or closes the drawing. */
 const updateMachine = (state: MachineState, event: ModalEvent, height: number): ModalOutcome<MachineState> => {
 	if (event.kind !== 'verb') {
 		return stay(state);
@@ -47,5 +45,4 @@ export const machineModal: Modal<MachineState, MachineModel, Pick<MachineState, 
 	bindings: [...moving, {...bind('back', {hint: true}), keys: ['escape', 'm']}],
 };
 
-/** Helm's states and the way of this release through them. */
 export const MachineView = ({model, columns, height}: ViewProperties<MachineModel>): ReactElement => <Lines lines={drawingLines(model)} columns={columns} height={height}/>;

@@ -12,10 +12,10 @@ import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../st
 import {atTop, type ListPosition, moveCursor, settle} from '../state/scroll.ts';
 import {useGlyphs} from '../theme/context.ts';
 
-/** All commands in force when the palette was opened, and what was typed to find one. */
+/** `bindings` are the commands that were active when the palette was opened. */
 type PaletteState = {readonly kind: 'palette'; readonly bindings: readonly Binding[]; readonly line: LineEdit; readonly position: ListPosition};
 
-/** How far the letters stand apart where they are found in order, each as early as it can be; null when they are not all there. */
+/** Scores a greedy subsequence match by the gaps between its letters. Returns null if there is no match. */
 const scattered = (letters: readonly string[], target: string): number | null => {
 	let at = -1;
 	let score = 0;
@@ -33,7 +33,9 @@ const scattered = (letters: readonly string[], target: string): number | null =>
 	return score;
 };
 
-/** How well `wanted` is found in `text`, smaller is better: as the beginning of a word, else as it stands, else its letters in order; null when they are not all there. */
+/**
+ * Lower is better: a word prefix ranks first, then a substring, then a subsequence. Returns null if there is no match.
+ */
 const fuzzyScore = (wanted: string, text: string): number | null => {
 	const typed = wanted.trim().toLowerCase();
 	const target = text.toLowerCase();
@@ -45,13 +47,13 @@ const fuzzyScore = (wanted: string, text: string): number | null => {
 	return apart === null ? null : (target.includes(typed) ? 1 : 2 + apart);
 };
 
-/** A command goes by what it does and by the name of what it does. */
+/** A command matches by its label or its id. */
 const scoreOf = (typed: string, {label, verb}: Binding): number | null => {
 	const scores = [label, verb.replaceAll('-', ' ')].map(text => fuzzyScore(typed, text)).filter(score => score !== null);
 	return scores.length === 0 ? null : Math.min(...scores);
 };
 
-/** The commands that match what was typed, best first; all in their own order when nothing was. */
+/** Returns the matching commands, best first. An empty query returns all of them in their original order. */
 export const matching = (bindings: readonly Binding[], typed: string): readonly Binding[] => bindings
 	.map((binding, index) => ({binding, index, score: scoreOf(typed, binding)}))
 	.filter((entry): entry is typeof entry & {score: number} => entry.score !== null)
@@ -66,32 +68,29 @@ type PaletteModel = {
 	readonly entries: ReadonlyArray<{readonly label: string; readonly keys: string; readonly unavailable: string | null; readonly current: boolean}>;
 };
 
-/** The palette as it is drawn: one line to type in, then the commands that match. */
 const selectPalette = (state: PaletteState, height: number): PaletteModel => {
 	const found = matching(state.bindings, state.line.text);
 	const {cursor, top} = settle(state.position, found.length, height - 1);
 	return {
 		kind: 'palette',
 		...aroundCaret(state.line),
-		count: found.length === 0 ? 'no command like this' : `${found.length} of ${state.bindings.length}`,
+		count: found.length === 0 ? 'no matching command' : `${found.length} of ${state.bindings.length}`,
 		entries: found.slice(top, top + height - 1).map(({label, keys, unavailable}, index) => ({
 			label, keys: keys.map(name => keyLabel(name)).join(' '), unavailable, current: top + index === cursor,
 		})),
 	};
 };
 
-const retyped = (state: PaletteState, line: LineEdit): PaletteState => ({...state, line, position: line.text === state.line.text ? state.position : atTop});
+const retyped = (state: PaletteState, line: LineEdit | null): ModalOutcome<PaletteState> =>
+	stay(line === null ? state : {...state, line, position: line.text === state.line.text ? state.position : atTop});
 
-const typed = (state: PaletteState, line: LineEdit | null): ModalOutcome<PaletteState> => stay(line === null ? state : retyped(state, line));
-
-/** Finds a command by what is typed; Enter runs it, or says why it cannot be run. */
 const updatePalette = (state: PaletteState, event: ModalEvent, height: number): ModalOutcome<PaletteState> => {
 	if (event.kind === 'key') {
-		return typed(state, edit(state.line, event.key));
+		return retyped(state, edit(state.line, event.key));
 	}
 
 	if (event.kind === 'paste') {
-		return typed(state, paste(state.line, event.text));
+		return retyped(state, paste(state.line, event.text));
 	}
 
 	const found = matching(state.bindings, state.line.text);
@@ -106,7 +105,7 @@ const updatePalette = (state: PaletteState, event: ModalEvent, height: number): 
 				return stay(state);
 			}
 
-			return chosen.unavailable === null ? close(state, {kind: 'verb', verb: chosen.verb}) : stay(state, {kind: 'flash', tone: 'said', text: `Not now: ${chosen.unavailable}`});
+			return chosen.unavailable === null ? close(state, {kind: 'verb', verb: chosen.verb}) : stay(state, {kind: 'flash', tone: 'said', text: `Unavailable: ${chosen.unavailable}`});
 		}
 
 		default: {
@@ -131,7 +130,6 @@ export const paletteModal: Modal<PaletteState, PaletteModel, Pick<PaletteState, 
 
 const keysWidth = 16;
 
-/** All commands, found by a few letters. */
 export const PaletteView = ({model, columns, height}: ViewProperties<PaletteModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	const entries = model.entries.flatMap(({label, keys, unavailable, current}): LineSpec[] => [{
@@ -143,9 +141,9 @@ export const PaletteView = ({model, columns, height}: ViewProperties<PaletteMode
 			piece(fit(keys, keysWidth), unavailable === null ? 'accent' : 'quiet'),
 			gap(1),
 			piece(label, unavailable === null ? 'plain' : 'quiet'),
-			...unavailable === null || current ? [] : [piece(words('  not now: '), 'quiet'), piece(unavailable, 'quiet')],
+			...unavailable === null || current ? [] : [piece(words('  unavailable: '), 'quiet'), piece(unavailable, 'quiet')],
 		],
-	}, ...current && unavailable !== null ? paragraph(shown`not now: ${unavailable}`, columns, {indent: keysWidth + 4, tone: 'attention'}) : []]);
+	}, ...current && unavailable !== null ? paragraph(shown`unavailable: ${unavailable}`, columns, {indent: keysWidth + 4, tone: 'attention'}) : []]);
 	const input = inputLine({
 		prompt: words(':'), before: model.before, after: model.after, aside: model.count,
 	}, columns, glyphs);

@@ -5,7 +5,7 @@ import type {Size} from '../state/size.ts';
 /** The release named on the command line, as `NAME` or `NAME@REVISION`. */
 export type InitialRelease = ReleaseName & {readonly revision: number | null};
 
-/** What happens to the terminal UI. `now` is our clock, milliseconds since the epoch. */
+/** An event dispatched to the UI store. `now` is the local time in milliseconds since the epoch. */
 export type Message =
 	| {readonly kind: 'started'; readonly now: number; readonly release?: InitialRelease | null | undefined}
 	| {readonly kind: 'key'; readonly key: Keystroke; readonly now: number}

@@ -31,12 +31,12 @@ const placeCrumbs = ({ground: {world, place}}: RootState): readonly string[] => 
 		}
 
 		case 'cluster': {
-			return [place.context ?? place.server ?? 'in this cluster'];
+			return [place.context ?? place.server ?? 'in-cluster'];
 		}
 	}
 };
 
-const progressWords = ({progress}: Loading<unknown>): string => progress === null ? 'reading …' : (progress.total === null ? `${progress.what} ${progress.done}` : `reading ${percent(progress.done, progress.total)}`);
+const progressWords = ({progress}: Loading<unknown>): string => progress === null ? 'loading …' : (progress.total === null ? `${progress.what} ${progress.done}` : `loading ${percent(progress.done, progress.total)}`);
 
 const freshness = (reading: Loading<unknown>, now: number): Toned | null => {
 	if (reading.busy) {
@@ -44,20 +44,20 @@ const freshness = (reading: Loading<unknown>, now: number): Toned | null => {
 	}
 
 	if (reading.at === null) {
-		return reading.problem === null ? null : toned('not read', 'bad');
+		return reading.problem === null ? null : toned('load failed', 'bad');
 	}
 
 	const read = `read ${span((now - reading.at) / 1000, 'sentence')} ago`;
-	return reading.problem === null ? toned(read, 'quiet') : toned(`${read}, then failed`, 'attention');
+	return reading.problem === null ? toned(read, 'quiet') : toned(`${read}, refresh failed`, 'attention');
 };
 
-/** A demo is said in a tone that nobody overlooks. */
+/** The demo badge is highlighted so that it is not mistaken for a real cluster. */
 const markOf = ({ground}: RootState): Toned | null => {
 	const {mark} = ground.place;
 	return mark === null ? null : toned(mark, ground.world === 'demo' ? 'attention' : 'quiet');
 };
 
-/** What is read from files gets no older: only what is being read is said. */
+/** Data from local files does not go stale, so it shows loading progress but no age. */
 const freshOf = ({ground: {world}, now}: RootState, loading: Loading<unknown> | undefined): Toned => loading === undefined || (world === 'folder' && !loading.busy) ? toned('') : freshness(loading, now) ?? toned('');
 
 const helmOf = ({helm: {found, problem}, ground}: RootState): Toned => {
@@ -73,7 +73,6 @@ const helmOf = ({helm: {found, problem}, ground}: RootState): Toned => {
 	return problem === null ? toned('helm …', 'quiet') : toned('no Helm', 'attention');
 };
 
-/** The header: where, with what, how fresh. It is the same on every screen. */
 const selectHeader = (state: RootState): HeaderSource => {
 	const {state: screen} = topScreen(state);
 	const {crumbs, title = null, loading} = getScreen(screen.kind).header(screen, state.ground);
@@ -89,7 +88,7 @@ const selectHeader = (state: RootState): HeaderSource => {
 
 type HintSource = {readonly key: string; readonly words: string};
 
-/** A whole frame, every text of it in full length and not yet redacted. */
+/** The data for one frame, before redaction and truncation. */
 export type FrameSource =
 	| {readonly kind: 'small'; readonly text: string}
 	| {
@@ -109,13 +108,12 @@ const flashTones: Readonly<Record<FlashTone, Tone>> = {said: 'plain', done: 'fin
 
 const hintOf = ({keys, hint}: Binding): HintSource => ({key: keyLabel(keys[0] ?? ''), words: hint ?? ''});
 
-/** Hints that always stay: help, and the way out. */
+/** These hints stay visible at any terminal width. */
 const lasting = new Set(['help', 'quit', 'back']);
 
-/** The whole frame as data. */
 export const selectFrame = (state: RootState): FrameSource => {
 	if (!fitsScreen(state.size)) {
-		return {kind: 'small', text: `This terminal has ${state.size.columns} columns and ${state.size.rows} rows; helm-triage needs 40 and 10.`};
+		return {kind: 'small', text: `Terminal too small: ${state.size.columns}x${state.size.rows}. Resize it to at least 40x10.`};
 	}
 
 	const screen = topScreen(state).state;

@@ -11,19 +11,17 @@ import {bindingsInForce, isWriting} from './bindings.ts';
 import type {InitialRelease, Message} from './message.ts';
 import {bodyRows, type RootState, surroundingsOf, topModal, topScreen} from './state.ts';
 
-/** What an update gives: the next state, and what is to be done. */
 type Next = {readonly state: RootState; readonly commands: readonly Command[]};
 
-/** A state with what is to be done. */
 const done = (state: RootState, commands: readonly Command[] = []): Next => ({state, commands});
 
-/** Goes on from a state that was reached, keeping what was to be done on the way. */
+/** Applies another update to a result and concatenates the commands of both. */
 const andThen = ({state, commands}: Next, step: (state: RootState) => Next): Next => {
 	const following = step(state);
 	return {state: following.state, commands: [...commands, ...following.commands]};
 };
 
-/** Takes one step after the other for each item. */
+/** Chains one update per item, in order. */
 const each = <T>(start: Next, items: readonly T[], step: (state: RootState, item: T) => Next): Next => {
 	let reached = start;
 	for (const item of items) {
@@ -33,16 +31,13 @@ const each = <T>(start: Next, items: readonly T[], step: (state: RootState, item
 	return reached;
 };
 
-/** Milliseconds after which a line about what just happened goes by itself. */
 const flashFor = 5000;
 
-/** Says one line about what just happened. */
 const flash = (state: RootState, tone: FlashTone, text: string): RootState => ({...state, flash: {tone, text, at: state.now}});
 
-/** Takes an old line away; one about something that went wrong stays until a key is pressed. */
+/** Errors do not expire; they stay visible until a key is pressed. */
 const fade = (state: RootState): RootState => state.flash !== null && state.flash.tone !== 'wrong' && state.now - state.flash.at >= flashFor ? {...state, flash: null} : state;
 
-/** Keeps count of what is under way, by the reports of effects. */
 const track = (state: RootState, owner: string, {use, key, report}: EffectEvent): RootState => {
 	const others = state.running.filter(running => running.owner !== owner || running.key !== key);
 	switch (report.kind) {
@@ -71,7 +66,7 @@ const replaceScreen = (state: RootState, id: string, screen: ScreenState): RootS
 	return {...state, screens: [first!, ...rest]};
 };
 
-/** Puts a screen's outcome in place: its state, its effects under its name, and what it asks of us. */
+/** Stores a screen's new state, schedules its effects and handles its intents. */
 const settleScreen = (state: RootState, id: string, {state: screen, effects, intents}: Outcome<ScreenState>): Next => {
 	const placed = replaceScreen(state, id, screen);
 	const commands = effects.map((effect): Command => ({kind: 'run', effect: {...effect, owner: id}}));
@@ -105,7 +100,6 @@ const pop = (state: RootState): Next => {
 		);
 };
 
-/** Does what a screen or modal asked for. */
 const obey = (state: RootState, intent: Intent): Next => {
 	switch (intent.kind) {
 		case 'back': {
@@ -152,18 +146,18 @@ const obey = (state: RootState, intent: Intent): Next => {
 
 const stopOrQuit = (state: RootState): Next => {
 	if (isWriting(state)) {
-		// A question that is open already is not asked twice.
+		// Do not open a second prompt while one is already open.
 		return topModal(state) === null ? toTop(state, {kind: 'verb', verb: 'stop'}) : done(state);
 	}
 
 	return state.running.length === 0
 		? done(state, [{kind: 'quit'}])
-		: done(flash({...state, running: []}, 'said', 'Stopped reading. ctrl-c again quits.'), [{
+		: done(flash({...state, running: []}, 'said', 'Loading canceled. Press ctrl-c again to quit.'), [{
 			kind: 'stop', owner: null, key: null, writes: false,
 		}]);
 };
 
-/** What a verb does that means the same on every screen; null for one that is the screen's own. */
+/** Returns null if the command is specific to a screen. */
 const onOwnVerb = (state: RootState, verb: Verb): Next | null => {
 	switch (verb) {
 		case 'help': {
@@ -217,7 +211,7 @@ const onKey = (before: RootState, key: Keystroke): Next => {
 	}
 
 	if (binding.unavailable !== null) {
-		return done(flash(state, 'said', `Not now: ${binding.unavailable}.`));
+		return done(flash(state, 'said', `Unavailable: ${binding.unavailable}.`));
 	}
 
 	return modal === null ? onVerb(state, binding.verb) : onOwnVerb(state, binding.verb) ?? toModal(state, {kind: 'verb', verb: binding.verb});
@@ -240,7 +234,7 @@ const onEffect = (before: RootState, now: number, owner: string, event: EffectEv
 
 	const following = toScreen(state, owner, {kind: 'effect', event});
 	const layerOf = ({screens}: RootState): ScreenState | undefined => screens.find(({id}) => id === owner)?.state;
-	// A step that changed nothing costs no frame.
+	// Skip the re-render if a progress event changed nothing.
 	const isIdle = event.report.kind === 'step' && following.commands.length === 0 && layerOf(following.state) === layerOf(before);
 	return isIdle ? done(before) : following;
 };
@@ -260,7 +254,7 @@ const openInitialRelease = (state: RootState, {namespace, name, revision}: Initi
 	kind: 'open-release', release: {namespace, name}, row: null, tab: revision === null ? 'decision' : 'history', revision,
 });
 
-/** The one place in which the state changes: pure, it gives the next state and what is to be done. */
+/** The pure reducer for all UI state. It returns the next state and the commands to run. */
 export const update = (before: RootState, message: Message): Next => {
 	const state = {...before, now: message.now};
 	switch (message.kind) {
@@ -274,7 +268,7 @@ export const update = (before: RootState, message: Message): Next => {
 		}
 
 		case 'paste': {
-			return topModal(state) === null ? done(flash(state, 'said', 'Pasted text goes where text is asked for; nothing was done with it.')) : toModal(state, {kind: 'paste', text: message.text});
+			return topModal(state) === null ? done(flash(state, 'said', 'Paste ignored: no text input is open.')) : toModal(state, {kind: 'paste', text: message.text});
 		}
 
 		case 'resized': {

@@ -2,7 +2,7 @@ import type {Command} from '../state/effect.ts';
 import type {Runner} from './runner.ts';
 import type {TerminalPort} from './terminal.ts';
 
-/** Does what an update asks for: effects through the runner, the rest on the terminal. */
+/** Executes the commands returned by the reducer, using the effect runner or the terminal. */
 export const createPerform = (runner: Runner, terminal: TerminalPort) => (command: Command): void => {
 	switch (command.kind) {
 		case 'run': {

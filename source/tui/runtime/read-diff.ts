@@ -7,14 +7,13 @@ import {diffOfHistory} from '../../use-cases/compare-revisions.ts';
 import {inside} from '../../use-cases/progress.ts';
 import type {DiffText, Uses} from '../state/effect.ts';
 
-/** Milliseconds after which a comparison ends in a summary, once for the fields and once for the lines of long texts. */
+/** After this time, a diff falls back to a summary. The field diff and the line diff each get the full budget. */
 const limit = 2000;
 
 /**
-Compares two revisions and puts it in lines. Values are redacted at their place, where a screen could not know it.
-
-@yields Progress.
-*/
+ * Diffs two revisions and formats the result. Values are redacted here because the screen does not know their field
+ * paths.
+ */
 export async function * readDiff(session: Session, {history, before, after, all}: Uses['read-diff']['input'], signal: AbortSignal): Steps<DiffText> {
 	const compared = yield * inside(diffOfHistory(session, {history}, {
 		before, after, all, limit,

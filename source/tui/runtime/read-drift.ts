@@ -16,16 +16,15 @@ import {lookOnce} from '../../use-cases/look-once.ts';
 import {inside} from '../../use-cases/progress.ts';
 import type {DriftText, ObjectBlock, Uses} from '../state/effect.ts';
 
-/** Each object in lines, with its place among all. */
+/** Formats each resource and records its index in the drift report. */
 function blocksOf(objects: readonly ObjectDrift[], tell: (object: ObjectDrift) => ToldBlock): readonly ObjectBlock[] {
 	return objects.map((object, index) => ({...tell(object), object: index}));
 }
 
 /**
-Compares a release with its live objects and puts it in lines. Values are redacted at their place, where a screen could not know it.
-
-@yields Progress.
-*/
+ * Compares a release with its live resources and formats the result. Values are redacted here because the screen does
+ * not know their field paths.
+ */
 export async function * readDrift(session: Session, {history, revision, server}: Uses['read-drift']['input'], signal: AbortSignal): Steps<DriftText> {
 	const compared = yield * inside(driftOfHistory(lookOnce(session), {history}, {revision, server}, signal));
 	if (!compared.ok) {
@@ -37,7 +36,7 @@ export async function * readDrift(session: Session, {history, revision, server}:
 	const live = blocksOf(report.objects, liveBlock);
 	const rank = ({object}: ObjectBlock): number => healthRank(report.objects[object]!);
 	return signal.aborted
-		? fail('interrupted', 'Comparing with live objects was interrupted.')
+		? fail('interrupted', 'The drift check was interrupted.')
 		: ok({
 			release: report.release,
 			server: report.method === 'server',

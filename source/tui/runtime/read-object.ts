@@ -5,14 +5,10 @@ import type {Steps} from '../../ports/step.ts';
 import {doing} from '../../use-cases/progress.ts';
 import type {ObjectText, Uses} from '../state/effect.ts';
 
-/**
-Prints one object of a comparison as YAML, stored beside live, redacted as a whole. Nothing is read anew.
-
-@yields What is being done.
-*/
+/** Formats the stored and live versions of a resource as redacted side-by-side YAML. It makes no API requests. */
 export async function * readObject({redactor}: Pick<Session, 'redactor'>, {object}: Uses['read-object']['input'], signal: AbortSignal): Steps<ObjectText> {
-	yield doing('printing the object');
+	yield doing('formatting the resource');
 	return signal.aborted
-		? fail('interrupted', 'Printing the object was interrupted.')
+		? fail('interrupted', 'Formatting the resource was interrupted.')
 		: ok({address: object.address, rows: [...sideBySide(object, redactor)]});
 }

@@ -9,26 +9,25 @@ import type {PartName, PartText, Uses} from '../state/effect.ts';
 
 const hookLines = ({name, kind, events, weight, deletePolicies: policies, lastRun, manifest}: Hook): string => [
 	`# ${kind}/${name}`,
-	`# runs at ${events.join(', ')}, weight ${weight}${policies.length === 0 ? '' : `, deleted by ${policies.join(', ')}`}`,
-	`# last run: ${lastRun.phase === '' ? 'never, as far as the record knows' : `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, ended ${lastRun.completedAt}`}`}`,
+	`# events: ${events.join(', ')}; weight: ${weight}${policies.length === 0 ? '' : `; delete policy: ${policies.join(', ')}`}`,
+	`# last run: ${lastRun.phase === '' ? 'none recorded' : `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`}`,
 	manifest.trim(),
 ].join('\n');
 
 const nothing: Readonly<Record<PartName, string>> = {
-	values: 'No values were given: the chart\'s defaults alone.',
+	values: 'No user-supplied values. The chart defaults apply.',
 	'all-values': 'The chart has no values.',
 	manifest: 'The manifest is empty.',
 	hooks: 'This revision has no hooks.',
 };
 
-/** The part as text. */
 function textOf(part: PartName, value: JsonValue): string {
 	if (value === null || value === '' || (isList(value) && value.length === 0)) {
 		return nothing[part];
 	}
 
 	if (part === 'hooks') {
-		// What `showPart` gives for hooks is the record's own list, its manifests redacted.
+		// For hooks, the value is the hook list of the release record, with redacted manifests.
 		return (value as unknown as readonly Hook[]).map(hook => hookLines(hook)).join('\n---\n');
 	}
 
@@ -40,14 +39,10 @@ function textOf(part: PartName, value: JsonValue): string {
 	return text === '{}\n' ? nothing[part] : text;
 }
 
-/**
-Gives a part of a record as text, redacted by its structure.
-
-@yields What is being done.
-*/
+/** Returns the values, manifest or hooks of a revision as redacted text. */
 export async function * readPart(session: Session, {history, revision, part}: Uses['read-part']['input'], signal: AbortSignal): Steps<PartText> {
 	yield {
-		kind: 'progress', what: 'reading the record', done: 0, total: null,
+		kind: 'progress', what: 'reading the release record', done: 0, total: null,
 	};
 	const all = part === 'all-values';
 	const shown = await partOfRevision(session, {history, revision, part: all ? 'values' : part, all, reveal: false}, signal);

@@ -7,10 +7,9 @@ import {inside} from '../../use-cases/progress.ts';
 import type {Uses} from '../state/effect.ts';
 
 /**
-Rehearses what a goal is for and puts the fields that its plan touches in lines. Values are redacted at their place, where a screen could not know it.
-
-@yields Progress.
-*/
+ * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
+ * paths.
+ */
 export async function * readPlan(session: Session, {goal, release, acknowledge}: Omit<Uses['rehearse']['input'], 'clientDead'>, signal: AbortSignal): Steps<ToldPlan> {
 	const rehearsed = yield * inside(planAction(session, goal, {...release, acknowledge}, signal));
 	if (!rehearsed.ok) {
@@ -18,5 +17,5 @@ export async function * readPlan(session: Session, {goal, release, acknowledge}:
 	}
 
 	const told = toldPlan(rehearsed.value, session.redactor);
-	return signal.aborted ? fail('interrupted', 'Rehearsing was interrupted.') : ok(told);
+	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(told);
 }

@@ -8,51 +8,51 @@ import type {
 	Uses,
 } from '../state/effect.ts';
 
-/** The functions behind the names of effects. */
 export type UseTable = {readonly [U in Use]: (input: Uses[U]['input'], signal: AbortSignal) => Steps<Uses[U]['value']>};
 
-/** Words for a running effect, said when a second exclusive one is refused. */
+/** Describes each running effect in error messages. */
 const doing: Readonly<Record<Use, string>> = {
-	'find-helm': 'Helm is being looked for',
-	'list-releases': 'the releases are being read',
-	'check-releases': 'records are being read',
-	'triage-release': 'the release is being read',
-	'read-part': 'the record is being read',
-	'read-drift': 'the release is being compared with live objects',
-	'read-object': 'an object is being printed',
-	'read-diff': 'two revisions are being compared',
-	'read-acts': 'the journal is being read',
-	'list-repairs': 'the release is being read for what can be repaired',
-	'list-backups': 'what was saved is being read',
-	rehearse: 'a plan is being made',
-	'rehearse-group': 'a plan is being made',
-	'execute-group': 'a group is being carried out',
-	execute: 'a plan is being carried out',
+	'find-helm': 'looking for Helm',
+	'list-releases': 'listing releases',
+	'check-releases': 'reading release records',
+	'triage-release': 'diagnosing the release',
+	'read-part': 'reading the release record',
+	'read-drift': 'checking for drift',
+	'read-object': 'formatting a resource',
+	'read-diff': 'comparing two revisions',
+	'read-acts': 'reading the journal',
+	'list-repairs': 'checking for available repairs',
+	'list-backups': 'listing backups',
+	rehearse: 'planning an action',
+	'rehearse-group': 'planning a group action',
+	'execute-group': 'running a group plan',
+	execute: 'running a plan',
 };
 
 type Running = {readonly effect: Effect; readonly controller: AbortController};
 
-/** Runs effects and reports on them. */
 export type Runner = {
 	readonly run: (effect: Effect) => void;
-	/** Aborts what an owner (null: anybody) has running under a key (null: any); exclusive ones only when `writes`. */
+	/**
+	 * Aborts the effects that match `owner` and `key`; null matches any. Exclusive effects are aborted only if `writes`
+	 * is true.
+	 */
 	readonly stop: (owner: string | null, key: string | null, writes: boolean) => void;
-	/** Resolves when nothing runs any more. */
+	/** Resolves when all effects have finished. */
 	readonly idle: () => Promise<void>;
 };
 
-/** A bug inside of a use case, as a problem: one read that fails by our fault must not take the screen away. */
+/** Converts an unexpected exception to an error result, so that a bug in one effect does not crash the UI. */
 const bug = (use: Use, error: unknown): Result<never> => fail(
 	'bug',
-	`helm-triage itself failed while ${doing[use]}: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
-	'Everything else still works. Start it with --trace FILE, do this again, and report it with that file.',
+	`Internal error while ${doing[use]}: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
+	'Other features still work. Reproduce the error with --trace FILE and attach that file to a bug report.',
 );
 
 /**
-Makes the runner: it alone starts use cases.
-
-A `latest` effect aborts an older one of the same owner and key, whose reports no longer count. A second `exclusive` effect is refused while any exclusive one runs, and says what is running.
-*/
+ * Creates the runner that executes all effects. A `latest` effect aborts any earlier one with the same owner and key
+ * and discards its events. An `exclusive` effect is rejected while another one is running.
+ */
 export const createRunner = (table: UseTable, report: (owner: string, event: EffectEvent) => void): Runner => {
 	const running = new Set<Running>();
 	const settled = new Set<Promise<void>>();
@@ -66,7 +66,7 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 		const current = (): boolean => running.has(entry);
 		tell(effect, {kind: 'started'});
 		try {
-			// The table's type ties input and value to the name; here only the name is known.
+			// TypeScript cannot correlate the handler with its input type when the effect name is a union.
 			const use = table[effect.use] as (input: unknown, signal: AbortSignal) => Steps<never>;
 			const steps = use(effect.input, signal);
 			for (;;) {
@@ -77,7 +77,7 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 				}
 
 				if (step.done) {
-					// Gone before it is told, so that the answer to the report may start the next one.
+					// Remove the effect before reporting, so that the event handler can start the next one.
 					running.delete(entry);
 					tell(effect, signal.aborted && effect.mode === 'latest' ? {kind: 'stopped'} : {kind: 'ended', result: step.value});
 					return;
@@ -98,7 +98,7 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 		if (effect.mode === 'exclusive') {
 			const busy = [...running].find(entry => entry.effect.mode === 'exclusive');
 			if (busy !== undefined) {
-				const {problem} = fail('declined', `Not started: ${doing[busy.effect.use]}, and only one change is made at a time.`, 'Wait until it has ended.');
+				const {problem} = fail('declined', `Not started: already ${doing[busy.effect.use]}. Only one action can run at a time.`, 'Wait for it to finish.');
 				tell(effect, {kind: 'refused', problem});
 				return;
 			}

@@ -1,10 +1,9 @@
-/** Tells the store what happened. */
 export type Dispatch<M> = (message: M) => void;
 
-/** The one place that holds the state of the terminal UI, outside of React. */
+/** Keeps the UI state outside React. */
 export type Store<S, M> = {
 	readonly state: () => S;
-	/** Calls back after each change; the returned function ends that. */
+	/** Calls the listener after each state change. Returns a function that unsubscribes. */
 	readonly subscribe: (listener: () => void) => () => void;
 	readonly dispatch: Dispatch<M>;
 };
@@ -16,8 +15,9 @@ type Options<S, M, C> = {
 };
 
 /**
-Makes the store: messages are taken one at a time and in order, also those that come while one is being worked on, and commands are performed after the state has changed.
-*/
+ * Messages are processed in order; those dispatched during an update are queued. Commands run after the state has been
+ * updated.
+ */
 export const createStore = <S, M, C>({initial, update, perform}: Options<S, M, C>): Store<S, M> => {
 	let state = initial;
 	let working = false;

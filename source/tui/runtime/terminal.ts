@@ -1,10 +1,10 @@
-/** What the runtime can do to the terminal around the frames. */
+/** Terminal operations other than rendering. */
 export type TerminalPort = {
-	/** Puts text into the clipboard of the terminal that the person sits at. */
+	/** Copies text to the clipboard of the user's terminal. */
 	readonly copy: (text: string) => void;
-	/** Draws everything again: something else wrote over the screen. */
+	/** Repaints the screen, for example after another process wrote to it. */
 	readonly redraw: () => void;
-	/** Gives the terminal back to the shell until the program is continued. */
+	/** Returns control to the shell until the process is resumed. */
 	readonly suspend: () => void;
 	readonly quit: () => void;
 };
@@ -12,14 +12,15 @@ export type TerminalPort = {
 const escape = '\u{1B}';
 const bell = '\u{7}';
 
-/** Bytes of a chunk that GNU screen passes on at once. */
+/** GNU screen limits the length of a passthrough sequence. */
 const screenChunk = 700;
 
 /**
-The bytes that put text into the clipboard of the terminal (OSC 52), which works over SSH as well.
-
-tmux takes the sequence itself where `set-clipboard` is `on`, and hands a wrapped one through where `allow-passthrough` is; both are written, since whichever is not allowed is ignored. GNU screen only hands through. A text is copied without a line feed at its end, so that pasting it into a shell runs nothing.
-*/
+ * Builds the OSC 52 sequence that copies text to the clipboard, which also works over SSH. Trailing newlines are
+ * removed so that pasting into a shell does not run the command.
+ * tmux accepts the plain sequence with `set-clipboard on` and the wrapped one with `allow-passthrough`. It ignores
+ * whichever is disabled, so both are sent. GNU screen supports only passthrough.
+ */
 export const clipboardSequence = (text: string, environment: Readonly<Record<string, string | undefined>>): string => {
 	const encoded = Buffer.from(text.trimEnd(), 'utf8').toString('base64');
 	const plain = `${escape}]52;c;${encoded}${bell}`;

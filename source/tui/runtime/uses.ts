@@ -23,15 +23,15 @@ import {readPart} from './read-part.ts';
 import {readPlan} from './read-plan.ts';
 import type {UseTable} from './runner.ts';
 
-/** Milliseconds that a cursor rests before the decision of what it is on is worth reading. */
+/** How long the cursor must stay on a release before its preview is loaded. */
 const rest = 150;
 
-/** Newest bodies that are read at the same time: a screen of rows in two rounds. */
+/** Enough to load one screen of releases in two batches. */
 const limit = 16;
 
 const keyOf = (driver: string, namespace: string | null, name: string): string => `${driver}/${namespace ?? ''}/${name}`;
 
-/** Objects of a listing by release, made once a listing: each screenful of rows asks for a few. */
+/** Caches the storage objects of each listing by release, because every page of rows looks some of them up. */
 const indexes = new WeakMap<readonly StoredObject[], ReadonlyMap<string, readonly StoredObject[]>>();
 
 const byRelease = (objects: readonly StoredObject[]): ReadonlyMap<string, readonly StoredObject[]> => {
@@ -45,23 +45,14 @@ const byRelease = (objects: readonly StoredObject[]): ReadonlyMap<string, readon
 	return index;
 };
 
-/**
-Looks for Helm.
-
-@yields What is being done, since only a person who waits for it would see this.
-*/
 async function * findHelm({helm}: Session, signal: AbortSignal): Steps<HelmFound> {
 	yield {
 		kind: 'progress', what: 'looking for Helm', done: 0, total: null,
 	};
-	return helm === null ? fail('helm-missing', 'There is no Helm in this session.') : helm.find(signal);
+	return helm === null ? fail('helm-missing', 'Helm is not available in this session.') : helm.find(signal);
 }
 
-/**
-Reads the newest bodies of a few rows and makes their rows anew.
-
-@yields Progress.
-*/
+/** Decodes the latest record of each given release and rebuilds its list row. */
 async function * checkReleases(session: Session, {rows, objects}: Uses['check-releases']['input'], signal: AbortSignal): Steps<readonly ReleaseRow[]> {
 	const read = yield * readRecords(session, rows.map(({newest}) => newest.object), {limit, what: 'reading records'}, signal);
 	if (!read.ok) {
@@ -73,14 +64,10 @@ async function * checkReleases(session: Session, {rows, objects}: Uses['check-re
 	return ok(groupRecords(theirs.map(object => asKnown(session, object))).map(group => rowOf(group)));
 }
 
-/** Seconds for which an opened release's lock is watched for signs of its client, unless `--watch-for` says otherwise. */
+/** How long to watch a pending release for Helm client activity, unless `--watch-for` is set. */
 const watchFor = 20;
 
-/**
-Reads a release and judges it; a lock is watched for a while then.
-
-@yields Progress, and the verdict before a lock was watched.
-*/
+/** Diagnoses a release. If it is pending, yields a preliminary diagnosis and then watches for Helm client activity. */
 async function * openRelease(session: Session, {namespace, name, clientDead, settle}: Uses['triage-release']['input'], signal: AbortSignal): Steps<Uses['triage-release']['value']> {
 	if (settle) {
 		await session.clock.sleep(rest, signal);
@@ -91,7 +78,10 @@ async function * openRelease(session: Session, {namespace, name, clientDead, set
 	return yield * (settle ? triageRelease(judging, query, signal) : triageWatched(judging, {...query, watchFor: session.watchFor ?? watchFor}, signal));
 }
 
-/** The use case behind each name of an effect, in this session. A person's word about a client comes with the effect: it is about one lock, never about a session. */
+/**
+ * Binds the effect handlers to a session. The `clientDead` override is passed per effect because it applies to one
+ * pending revision, not to the whole session.
+ */
 export const usesOf = (session: Session): UseTable => ({
 	'find-helm': (_, signal) => findHelm(session, signal),
 	'list-releases': ({namespace}, signal) => listReleases(session, {namespace, check: false}, signal),

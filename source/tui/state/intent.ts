@@ -3,20 +3,19 @@ import type {OpenModalIntent} from '../modals/registry.ts';
 import type {OpenScreenIntent} from '../screens/registry.ts';
 import type {ReleaseName} from './effect.ts';
 
-/** The tabs of a release. Each keeps its digit from the first day; a missing one leaves a gap. */
 export const tabs = ['decision', 'history', 'drift', 'live', 'values', 'manifest', 'hooks', 'record'] as const;
 
 export type Tab = typeof tabs[number];
 
-/** The digit of a tab. */
+/** The shortcut of each tab. Users rely on these, so do not renumber them. */
 export const tabDigits: Readonly<Record<Tab, string>> = {
 	decision: '1', history: '2', drift: '3', live: '4', values: '5', manifest: '6', hooks: '7', record: '8',
 };
 
-/** How sure, how bad: what a flash line is drawn as. */
+/** The severity of a status message: information, success or error. */
 export type FlashTone = 'said' | 'done' | 'wrong';
 
-/** What a screen or modal asks of the root, which alone knows the other screens. */
+/** A request from a screen or modal to the root reducer, which owns navigation. */
 export type Intent =
 	| OpenScreenIntent
 	| OpenModalIntent
@@ -24,12 +23,11 @@ export type Intent =
 	| {readonly kind: 'flash'; readonly tone: FlashTone; readonly text: string}
 	| {readonly kind: 'copy'; readonly text: string; readonly said: string}
 	| {readonly kind: 'stop'; readonly key: string}
-	/** From a modal to the screen below it. */
+	/** Sent by a modal to the screen below it. */
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}
 	| {readonly kind: 'filtered'; readonly text: string}
 	| {readonly kind: 'verb'; readonly verb: Verb}
-	/** A release was changed by us: screens that show it read it again. */
+	/** An action changed a release, so the screens that display it must reload. */
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
 
-/** Sends a text to the terminal's clipboard. */
 export const copied = (text: string): Intent => ({kind: 'copy', text, said: `Sent to the terminal's clipboard: ${text}`});

@@ -1,6 +1,6 @@
 import type {Keystroke} from '../keys/keystroke.ts';
 
-/** One line of typed text; `at` is the caret, counted in graphemes. */
+/** A single-line text input. `at` is the caret position in graphemes. */
 export type LineEdit = {readonly text: string; readonly at: number};
 
 export const emptyLine: LineEdit = {text: '', at: 0};
@@ -9,7 +9,7 @@ const segmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
 
 const graphemesOf = (text: string): string[] => Array.from(segmenter.segment(text), ({segment}) => segment);
 
-/** A line that holds this text, with the caret at its end. */
+/** Places the caret at the end of the text. */
 export const lineOf = (text: string): LineEdit => ({text, at: graphemesOf(text).length});
 
 const insert = ({text, at}: LineEdit, added: string): LineEdit => {
@@ -27,14 +27,14 @@ const wordStart = ({text, at}: LineEdit): number => {
 	return graphemesOf(before.slice(0, before.lastIndexOf(' ') + 1)).length;
 };
 
-/** Puts pasted text in: line breaks become spaces, other control characters go. */
+/** Inserts pasted text, replacing line breaks with spaces and removing other control characters. */
 export const paste = (line: LineEdit, text: string): LineEdit => insert(line, text
 	.split(/[\n\r]/v)
 	.map(part => part.replaceAll(/\p{Control}/gv, '').trim())
 	.filter(part => part !== '')
 	.join(' '));
 
-/** What a key press does to the line; null when it is no editing key. */
+/** Returns null if the key is not an editing key. */
 export const edit = (line: LineEdit, key: Keystroke): LineEdit | null => {
 	if (key.text !== null) {
 		return insert(line, key.text);
@@ -82,7 +82,6 @@ export const edit = (line: LineEdit, key: Keystroke): LineEdit | null => {
 	}
 };
 
-/** The text before and after the caret, for drawing it. */
 export const aroundCaret = ({text, at}: LineEdit): {readonly before: string; readonly after: string} => {
 	const graphemes = graphemesOf(text);
 	return {before: graphemes.slice(0, at).join(''), after: graphemes.slice(at).join('')};

@@ -1,20 +1,19 @@
 import type {Problem} from '../../core/problem/problem.ts';
 import type {EffectReport} from './effect.ts';
 
-/** How far a read has come; `total` null while nobody knows. */
+/** `total` is null while it is unknown. */
 export type Progress = {readonly what: string; readonly done: number; readonly total: number | null};
 
 /**
-Something that is read, has been read, or could not be read.
-
-A value stays while it is read again, and when that fails: what was known is shown with its age, never taken away.
-*/
+ * The state of an asynchronous read. The previous value is kept during a refresh and after a failed one, so the UI can
+ * still display it with its age.
+ */
 export type Loading<T> = {
 	readonly value: T | null;
 	readonly busy: boolean;
 	readonly progress: Progress | null;
 	readonly problem: Problem | null;
-	/** Our clock when the value was complete, milliseconds since the epoch; null before. */
+	/** The local time of the last successful load, in milliseconds since the epoch. */
 	readonly at: number | null;
 };
 
@@ -22,7 +21,6 @@ export const notLoaded: Loading<never> = {
 	value: null, busy: false, progress: null, problem: null, at: null,
 };
 
-/** What a report of an effect makes of it. */
 export const follow = <T>(loading: Loading<T>, report: EffectReport<T>, now: number): Loading<T> => {
 	switch (report.kind) {
 		case 'started': {

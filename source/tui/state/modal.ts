@@ -4,22 +4,20 @@ import type {Verb} from '../keys/table.ts';
 import type {Intent} from './intent.ts';
 import type {Size} from './size.ts';
 
-/** What reaches a modal: a verb of its bindings, or a key or pasted text that none of them took. */
+/** A modal receives its bound commands, unbound keys and pasted text. */
 export type ModalEvent =
 	| {readonly kind: 'verb'; readonly verb: Verb}
 	| {readonly kind: 'key'; readonly key: Keystroke}
 	| {readonly kind: 'paste'; readonly text: string};
 
-/** What a modal's update gives. `close` takes it off the stack; its intents then reach the screen below. */
+/** If `close` is set, the modal is removed before its intents are handled. */
 export type ModalOutcome<S> = {readonly state: S; readonly close: boolean; readonly intents: readonly Intent[]};
 
-/** The modal stays open. */
 export const stay = <S>(state: S, ...intents: readonly Intent[]): ModalOutcome<S> => ({state, close: false, intents});
 
-/** The modal goes. */
 export const close = <S>(state: S, ...intents: readonly Intent[]): ModalOutcome<S> => ({state, close: true, intents});
 
-/** The behavior of a modal as pure functions. `modals/registry.ts` pairs it with a view. */
+/** The behavior of a modal as pure functions. The modal registry pairs it with a view. */
 export type Modal<State, Model, Input> = {
 	/** Creates the initial state from the fields of the intent whose kind is the modal's id. */
 	readonly open: (input: Input) => State;

@@ -1,41 +1,38 @@
 import {widthOf} from '../../core/text/width.ts';
 import type {Surroundings} from './surroundings.ts';
 
-/** A long text that is looked at: where, how, and what is searched in it. */
+/** The content, scroll position and search state of a scrollable text pane. */
 export type TextPane = {
 	readonly lines: readonly string[];
-	/** As many lines that stand beside them; null where there is one text. */
+	/** The right-hand lines of a split view, one for each entry of `lines`; otherwise null. */
 	readonly beside: readonly string[] | null;
-	/** The line under the cursor, where a text has one: keys then move it, and the text follows. Null where they move the text. */
+	/** The selected line. If null, the pane has no cursor and navigation keys scroll the text. */
 	readonly cursor: number | null;
 	readonly top: number;
 	readonly left: number;
 	readonly wrap: boolean;
 	readonly query: string;
-	/** Indexes of the lines that hold the query, in order. */
+	/** The indexes of the lines that contain the query, in ascending order. */
 	readonly matches: readonly number[];
-	/** Which of the matches is looked at; null when nothing is searched or found. */
+	/** The index of the active match in `matches`, if any. */
 	readonly match: number | null;
 };
 
-/** Rows and columns that a text is drawn in. */
 export type PaneRoom = {readonly height: number; readonly columns: number};
 
-/** Room of a text: its title and a line about it stand above, two columns and an edge beside it. */
+/** Reserves two rows for the title and legend, and three columns for the margins. */
 export const textRoom = ({height, size}: Pick<Surroundings, 'height' | 'size'>): PaneRoom => ({height: Math.max(height - 2, 1), columns: size.columns - 3});
 
-/** Columns that wrapping at words may leave empty at the end of a row. */
+/** The number of columns that word wrapping may leave unused at the end of a row. */
 const ragged = 8;
 
-/** Columns of the wall between two texts that stand beside each other. */
 const wall = 3;
 
-/** Columns of each of two texts that stand beside each other. */
 export const halfOf = (columns: number): number => Math.floor((columns - wall) / 2);
 
 const rowsOfText = (text: string, columns: number): number => Math.max(Math.ceil(widthOf(text) / Math.max(columns - ragged, 1)), 1);
 
-/** Rows that a line takes, rather one too many than one too few: words are wrapped after redaction, where only the view knows. */
+/** Errs on the high side, because the view wraps text after redaction and the exact height is unknown here. */
 const rowsOf = ({wrap, lines, beside}: TextPane, index: number, columns: number): number => {
 	if (!wrap) {
 		return 1;
@@ -45,7 +42,7 @@ const rowsOf = ({wrap, lines, beside}: TextPane, index: number, columns: number)
 	return beside === null ? rowsOfText(text, columns) : Math.max(rowsOfText(text, halfOf(columns)), rowsOfText(beside[index] ?? '', halfOf(columns)));
 };
 
-/** How many lines from one on fit, at least one. */
+/** Counts the lines that fit in the viewport starting at `from`. Returns at least 1. */
 export const fitting = (pane: TextPane, from: number, {height, columns}: PaneRoom): number => {
 	let rows = 0;
 	let index = from;
@@ -61,7 +58,7 @@ export const fitting = (pane: TextPane, from: number, {height, columns}: PaneRoo
 	return Math.max(index - from, 1);
 };
 
-/** How many lines before one fit, at least one. */
+/** Counts the lines that fit in the viewport above `before`. Returns at least 1. */
 export const fittingBefore = (pane: TextPane, before: number, {height, columns}: PaneRoom): number => {
 	let rows = 0;
 	let count = 0;
@@ -77,5 +74,4 @@ export const fittingBefore = (pane: TextPane, before: number, {height, columns}:
 	return Math.max(count, 1);
 };
 
-/** The first line of the last page. */
 export const lastTop = (pane: TextPane, room: PaneRoom): number => Math.max(pane.lines.length - fittingBefore(pane, pane.lines.length, room), 0);

@@ -1,6 +1,8 @@
-/** A question that wants words typed. `expected` null takes any words but none; else exactly these are wanted, one after the other. */
+/**
+ * A prompt with one or more steps. Each answer must equal the step's `expected` value, or be non-empty if that is null.
+ */
 export type Question = {
-	/** Tells the screen which question was answered. */
+	/** Identifies the prompt in the answer event. */
 	readonly id: string;
 	readonly title: string;
 	readonly lines: readonly string[];
@@ -9,9 +11,9 @@ export type Question = {
 
 type QuestionStep = {readonly prompt: string; readonly expected: string | null};
 
-/** What is typed before something is run: a protected context, the owners that were paused, and `last` what it is about. */
+/** The user confirms the protected context, then each paused GitOps owner, and finally the target of the action. */
 export const confirmSteps = (context: string | null, owners: readonly string[], last: QuestionStep): readonly QuestionStep[] => [
 	...context === null ? [] : [{prompt: 'context:', expected: context}],
-	...owners.map(expected => ({prompt: 'owner that you paused:', expected})),
+	...owners.map(expected => ({prompt: 'paused GitOps owner:', expected})),
 	last,
 ];

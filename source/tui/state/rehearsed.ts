@@ -6,45 +6,42 @@ import type {Loading} from './loading.ts';
 import type {Glyph, Tone} from './model.ts';
 import {said, type SaidModel} from './text-model.ts';
 
-/** What a rehearsal came to, in a few words. */
 export type Verdict = {readonly glyph: Glyph; readonly tone: Tone; readonly text: string};
 
-/** The verdict of a rehearsal that nothing stops; `acknowledged` counts what the person accepted. */
+/** Builds the verdict for a plan with no remaining blockers. */
 export const goVerdict = (acknowledged: number, unavailable: StopReason | null): Verdict => unavailable === null
-	? {glyph: 'fine', tone: 'fine', text: acknowledged === 0 ? 'GO' : `GO, with ${plural(acknowledged, 'acknowledged stop')}`}
-	: {glyph: 'attention', tone: 'attention', text: 'GO, but not from this session'};
+	? {glyph: 'fine', tone: 'fine', text: acknowledged === 0 ? 'GO' : `GO, with ${plural(acknowledged, 'acknowledged blocker')}`}
+	: {glyph: 'attention', tone: 'attention', text: 'GO, but preview only'};
 
-/** What every rehearsal says of itself, of one release or of several. */
+/** The summary shared by single-release plans and group plans. */
 export type RehearsedModel = {
 	readonly kind: 'planned';
 	readonly glyph: Glyph;
 	readonly tone: Tone;
 	readonly verdict: string;
-	/** As many digits as scripts have to repeat at least. */
+	/** The shortest prefix of the plan digest that the CLI accepts. */
 	readonly digest: string;
 	readonly busy: string | null;
 };
 
-/** How a rehearsal ended, when, and whether it is being done again. */
 export const rehearsedModel = ({at, busy}: Loading<unknown>, digest: string, {glyph, tone, text}: Verdict, now: number): RehearsedModel => ({
 	kind: 'planned',
 	glyph,
 	tone,
-	verdict: `Rehearsed${at === null ? '' : ` ${span((now - at) / 1000, 'sentence')} ago`}: ${text}`,
+	verdict: `Preflight${at === null ? '' : ` ${span((now - at) / 1000, 'sentence')} ago`}: ${text}`,
 	digest: digest.slice(0, shortestDigest),
-	busy: busy ? 'rehearsing again …' : null,
+	busy: busy ? 'replanning …' : null,
 });
 
-/** Said in place of a rehearsal that failed, or that there is none of yet. */
+/** Returns the notice to display while planning is in progress or after it has failed. */
 export const saidOfRehearsal = ({problem, progress}: Loading<unknown>): SaidModel => problem === null
-	? said(`${progress?.what ?? 'Rehearsing against the cluster'} …`, 'quiet', 'Nothing is changed by this.')
+	? said(`${progress?.what ?? 'Running preflight checks'} …`, 'quiet', 'Planning does not change the cluster.')
 	: said(problem.message, 'bad', problem.hint);
 
-/** What can be done about a stop. */
 export const stopWords = ({acknowledge, acknowledged}: StopReason): string => {
 	if (acknowledged) {
-		return 'You acknowledged this stop.';
+		return 'You acknowledged this blocker.';
 	}
 
-	return acknowledge === null ? 'Nothing lifts this stop but a change of what it is about.' : 'Press a to acknowledge it; the rehearsal is done again then.';
+	return acknowledge === null ? 'This blocker cannot be acknowledged. Fix its cause, then press ctrl-r.' : 'Press a to acknowledge this blocker and replan.';
 };

@@ -16,7 +16,7 @@ export type ScreenHeader = {
 	readonly loading?: Loading<unknown>;
 };
 
-/** The behavior of a screen as pure functions. `screens/registry.ts` pairs it with a view. */
+/** The behavior of a screen as pure functions. The screen registry pairs it with a view. */
 export type Screen<State, Model, Input> = {
 	/** Creates the initial state from the fields of the screen's `open-<id>` intent. */
 	readonly open: (input: Input, ground: Ground) => State;

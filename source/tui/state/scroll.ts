@@ -1,13 +1,13 @@
 import type {Verb} from '../keys/table.ts';
 
-/** Where a list stands: the index of the line under the cursor, and of the first line that is drawn. */
+/** The indexes of the selected line and the first visible line. */
 export type ListPosition = {readonly cursor: number; readonly top: number};
 
 export const atTop: ListPosition = {cursor: 0, top: 0};
 
 const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
-/** Brings a position into a list of `count` lines of which `height` are drawn: the cursor exists and is on screen, and the last page is full. */
+/** Clamps a position so that the cursor is in range and visible, and the last page is full. */
 export const settle = ({cursor, top}: ListPosition, count: number, height: number): ListPosition => {
 	const rows = Math.max(height, 1);
 	const settled = clamp(cursor, 0, Math.max(count - 1, 0));
@@ -15,7 +15,7 @@ export const settle = ({cursor, top}: ListPosition, count: number, height: numbe
 	return {cursor: settled, top: clamp(clamp(top, settled - rows + 1, settled), 0, lastTop)};
 };
 
-/** How far a moving verb goes, in lines; null for a verb that does not move up and down. */
+/** Returns the distance in lines, or null if the command is not vertical navigation. */
 const distance = (verb: Verb, count: number, height: number): number | null => {
 	switch (verb) {
 		case 'down': {
@@ -48,13 +48,13 @@ const distance = (verb: Verb, count: number, height: number): number | null => {
 	}
 };
 
-/** Moves the cursor of a list; null when the verb is none that moves. */
+/** Returns null if the command is not vertical navigation. */
 export const moveCursor = (position: ListPosition, verb: Verb, count: number, height: number): ListPosition | null => {
 	const lines = distance(verb, count, height);
 	return lines === null ? null : settle({...position, cursor: clamp(position.cursor + lines, 0, Math.max(count - 1, 0))}, count, height);
 };
 
-/** Moves a text without a cursor; null when the verb is none that moves. */
+/** Scrolls content that has no cursor. Returns null if the command is not vertical navigation. */
 export const moveTop = (top: number, verb: Verb, count: number, height: number): number | null => {
 	const lines = distance(verb, count, height);
 	return lines === null ? null : clamp(top + lines, 0, Math.max(count - height, 0));

@@ -1,25 +1,24 @@
 import type {LockClock} from '../../core/ledger/lock-clock.ts';
 
 /**
-The server's time, as its last answer told it.
-
-Ages on screen are ages by the server's clock: ours may be wrong. `floor` means a lower bound only, as from a folder, which knows no later time than the newest in it.
-*/
+ * The API server's time from its last response. Ages use this clock because the local one may be wrong. `floor` marks
+ * the time as a lower bound, such as the newest timestamp in local files.
+ */
 export type ServerClock = {
-	/** Milliseconds since the epoch; null when nothing told a time. */
+	/** Milliseconds since the epoch, or null if unknown. */
 	readonly time: number | null;
 	readonly floor: boolean;
-	/** Our clock when that answer came. */
+	/** The local time at which the response arrived. */
 	readonly at: number;
 };
 
-/** The server's time now: its last answer plus what has passed here since. A lower bound stays where it is. */
+/** Adds the locally elapsed time to the last server time. A lower bound does not advance. */
 export const serverNow = ({time, floor, at}: ServerClock, now: number): number | null => time === null ? null : (floor ? time : time + Math.max(now - at, 0));
 
-/** What time it is for judging locks. `staleAfter` is in seconds. */
+/** Builds the clock used to detect stale pending revisions. `staleAfter` is in seconds. */
 export const lockClock = (clock: ServerClock, now: number, staleAfter: number): LockClock => ({now: serverNow(clock, now), nowIsFloor: clock.floor, staleAfter});
 
-/** Seconds since a time that the server wrote; null when either is unknown, never negative. */
+/** Returns null if the timestamp or the server time is unknown. The age is never negative. */
 export const ageOf = (written: string | null, clock: ServerClock, now: number): number | null => {
 	const from = written === null ? NaN : Date.parse(written);
 	const until = serverNow(clock, now);

@@ -3,10 +3,10 @@ import type {EffectRequest} from './effect.ts';
 import {copied, type Intent} from './intent.ts';
 import {ask, next, type Outcome} from './outcome.ts';
 
-/** A list that was opened from elsewhere: what its line under the cursor opens and is copied as, null where it is nothing to, and how the list is read. */
+/** The intent that opens the selected item, the text to copy for it, and the effect that reloads the list. */
 export type ShortList = {readonly opens: Intent | null; readonly text: string | null; readonly reading: EffectRequest};
 
-/** What verbs do to such a list, those that move its cursor apart. */
+/** Handles the open, copy, reload and back commands of a simple list. */
 export const onListVerb = <State>(state: State, verb: Verb, {opens, text, reading}: ShortList): Outcome<State> => {
 	switch (verb) {
 		case 'open': {

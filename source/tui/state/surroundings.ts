@@ -4,26 +4,26 @@ import type {Problem} from '../../core/problem/problem.ts';
 import type {Place} from '../../ports/session.ts';
 import type {Size} from './size.ts';
 
-/** Helm as the session found it; both null while nobody knows yet. */
+/** The result of looking for the Helm binary. Both fields are null until the lookup finishes. */
 export type HelmState = {readonly found: HelmFound | null; readonly problem: Problem | null};
 
-/** What is the same for every screen for as long as the program runs. */
+/** Settings that stay constant while the UI runs. */
 export type Ground = {
 	readonly world: 'cluster' | 'folder' | 'demo';
 	readonly place: Place;
 	readonly readOnly: boolean;
-	/** Seconds. */
+	/** The number of seconds after which a pending revision is considered stale. */
 	readonly staleAfter: number;
-	/** What the team has to say on rows of the runbook. */
+	/** The team's notes on runbook rules. */
 	readonly notes: TeamNotes;
 };
 
-/** What a screen may look at beside its own state. */
+/** Shared data that every screen receives along with its own state. */
 export type Surroundings = Ground & {
 	readonly size: Size;
-	/** Lines that the body of the screen has. */
+	/** The number of rows available to the screen body. */
 	readonly height: number;
-	/** Our clock, milliseconds since the epoch. */
+	/** The local time in milliseconds since the epoch. */
 	readonly now: number;
 	readonly helm: HelmState;
 };

@@ -14,7 +14,6 @@ export const emptyPane: TextPane = {
 	lines: [], beside: null, cursor: null, top: 0, left: 0, wrap: false, query: '', matches: [], match: null,
 };
 
-/** Columns that one press of a panning key moves. */
 const panStep = 8;
 
 const find = ({lines, beside}: Pick<TextPane, 'lines' | 'beside'>, query: string): number[] => {
@@ -25,7 +24,7 @@ const find = ({lines, beside}: Pick<TextPane, 'lines' | 'beside'>, query: string
 
 type LinesOptions = {readonly keep?: boolean; readonly beside?: readonly string[] | null};
 
-/** Puts other lines into the pane; wrapping and the search stay, the place stays when `keep` says that it is the same text read again. */
+/** Replaces the content and preserves the wrap setting and search query. `keep` also preserves the scroll position. */
 export const withLines = (pane: TextPane, lines: readonly string[], {keep = false, beside = null}: LinesOptions = {}): TextPane => {
 	const matches = find({lines, beside}, pane.query);
 	const last = Math.max(lines.length - 1, 0);
@@ -41,10 +40,9 @@ export const withLines = (pane: TextPane, lines: readonly string[], {keep = fals
 	};
 };
 
-/** The same for a text in one piece. */
 export const withText = (pane: TextPane, text: string, keep = false): TextPane => withLines(pane, text.trimEnd().split('\n'), {keep});
 
-/** How far a moving verb goes; a page leaves one line of the one before. Null for a verb that does not move. */
+/** Returns the distance in lines, or null if the command is not vertical navigation. Pages overlap by one line. */
 const distance = (pane: TextPane, verb: Verb, room: PaneRoom): number | null => {
 	const from = pane.cursor ?? pane.top;
 	switch (verb) {
@@ -80,14 +78,14 @@ const distance = (pane: TextPane, verb: Verb, room: PaneRoom): number | null => 
 
 const placed = (pane: TextPane, top: number, room: PaneRoom): TextPane => ({...pane, top: Math.max(0, Math.min(top, lastTop(pane, room)))});
 
-/** Puts the cursor on a line that exists, and the text where it can be seen. */
+/** Clamps the cursor to the content and scrolls it into view. */
 const withCursor = (pane: TextPane, line: number, room: PaneRoom): TextPane => {
 	const cursor = Math.max(0, Math.min(line, pane.lines.length - 1));
 	const lowest = cursor + 1 - fittingBefore(pane, cursor + 1, room);
 	return placed({...pane, cursor}, Math.max(Math.min(pane.top, cursor), lowest), room);
 };
 
-/** Moves the cursor; an empty line is no place to stand on. */
+/** Moves the cursor, skipping blank lines. */
 const moveCursor = (pane: TextPane, lines: number, room: PaneRoom): TextPane => {
 	const target = Math.max(0, Math.min((pane.cursor ?? 0) + lines, pane.lines.length - 1));
 	const step = Math.sign(lines);
@@ -99,14 +97,14 @@ const moveCursor = (pane: TextPane, lines: number, room: PaneRoom): TextPane => 
 	return withCursor(pane, pane.lines[cursor] === undefined ? target : cursor, room);
 };
 
-/** Goes to a line: the cursor, where there is one, and the text where the line is not on screen yet. */
+/** Scrolls a line into view and selects it if the pane has a cursor. */
 export const showLine = (pane: TextPane, line: number, room: PaneRoom): TextPane => {
 	const isVisible = line >= pane.top && line < pane.top + fitting(pane, pane.top, room);
 	const shown = isVisible ? pane : placed(pane, line - Math.floor(room.height / 3), room);
 	return pane.cursor === null ? shown : withCursor(shown, line, room);
 };
 
-/** Goes to the next of some lines, or the one before, from where the person is; null where there is none. */
+/** Jumps to the nearest candidate line in the given direction. Returns null if there is none. */
 export const showNext = (pane: TextPane, among: readonly number[], by: 1 | -1, room: PaneRoom): TextPane | null => {
 	const from = pane.cursor ?? pane.top;
 	const line = by === 1 ? among.find(index => index > from) : among.findLast(index => index < from);
@@ -115,7 +113,7 @@ export const showNext = (pane: TextPane, among: readonly number[], by: 1 | -1, r
 
 const showMatch = (pane: TextPane, match: number, room: PaneRoom): TextPane => showLine({...pane, match}, pane.matches[match] ?? 0, room);
 
-/** Searches a text without regard to case, and goes to the first match from the present place on. */
+/** Searches case-insensitively and jumps to the first match at or after the current position. */
 export const search = (pane: TextPane, query: string, room: PaneRoom): TextPane => {
 	const matches = find(pane, query);
 	const searched = {...pane, query, matches, match: null};
@@ -127,7 +125,7 @@ export const search = (pane: TextPane, query: string, room: PaneRoom): TextPane 
 	return showMatch(searched, Math.max(ahead, 0), room);
 };
 
-/** What a verb does to the pane; null when it is not about the pane. */
+/** Returns null if text panes do not handle the command. */
 export const readOn = (pane: TextPane, verb: Verb, room: PaneRoom): TextPane | null => {
 	const lines = distance(pane, verb, room);
 	if (lines !== null) {
@@ -165,20 +163,20 @@ export const readOn = (pane: TextPane, verb: Verb, room: PaneRoom): TextPane | n
 	}
 };
 
-/** The part of a pane that is drawn: full lines, never cut, with what to say about the place. */
+/** The visible lines of a pane, not yet truncated, and its scroll position. */
 export type PaneModel = {
 	readonly lines: readonly string[];
-	/** What stands beside them, and the columns of each side; null where there is one text. */
+	/** The right-hand lines and the width of each side in a split view; otherwise null. */
 	readonly beside: {readonly lines: readonly string[]; readonly columns: number} | null;
-	/** Which of the drawn lines is under the cursor; null where the text has none. */
+	/** The index of the cursor among the visible lines, or null if the pane has no cursor. */
 	readonly cursorAt: number | null;
-	/** Index of the first drawn line in the whole text. */
+	/** The index of the first visible line in the full text. */
 	readonly top: number;
 	readonly left: number;
 	readonly wrap: boolean;
-	/** Which of the drawn lines is the match that is looked at. */
+	/** The index of the active search match among the visible lines. */
 	readonly matchAt: number | null;
-	/** As `12 to 30 of 214`, or about the search. */
+	/** The scroll position, such as `12 to 30 of 214`, or the search status. */
 	readonly where: string;
 };
 
@@ -192,7 +190,6 @@ const whereOf = (pane: TextPane, top: number, room: PaneRoom): string => {
 	return top === 0 && end >= lines.length ? `${lines.length} lines` : `${top + 1} to ${Math.min(end, lines.length)} of ${lines.length}`;
 };
 
-/** What of the pane is on screen in this room. */
 export const selectPane = (pane: TextPane, room: PaneRoom): PaneModel => {
 	const top = Math.min(pane.top, lastTop(pane, room));
 	const line = pane.match === null ? null : pane.matches[pane.match] ?? null;
@@ -203,7 +200,7 @@ export const selectPane = (pane: TextPane, room: PaneRoom): PaneModel => {
 		top,
 		left: pane.left,
 		wrap: pane.wrap,
-		// The cursor went to the match: one mark is enough.
+		// If the pane has a cursor, it already marks the match.
 		matchAt: pane.cursor !== null || line === null || line < top || line >= top + room.height ? null : line - top,
 		where: whereOf(pane, top, room),
 	};

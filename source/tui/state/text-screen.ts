@@ -5,7 +5,7 @@ import {textRoom} from './pane-rows.ts';
 import type {Surroundings} from './surroundings.ts';
 import {readOn, type TextPane} from './text-pane.ts';
 
-/** What a verb does on a screen that is one text with differences in it: to the next difference, to search, back, and on through the text. */
+/** Handles the commands shared by diff screens: jumping between changes, searching, scrolling and going back. */
 export const onTextVerb = <S extends {readonly pane: TextPane}>(state: S, lines: ReadonlyArray<{readonly change: boolean}>, verb: Verb, surroundings: Surroundings): Outcome<S> => {
 	const room = textRoom(surroundings);
 	switch (verb) {

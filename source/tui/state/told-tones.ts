@@ -1,7 +1,7 @@
 import type {ToldRole} from '../../core/print/told.ts';
 import type {Tone} from './model.ts';
 
-/** How the lines of a comparison look. The two sides are told apart by their marks; the colours are no traffic lights. */
+/** The two sides of a diff avoid red and green, which would suggest bad and good. Their markers distinguish them. */
 export const toldTones: Readonly<Record<ToldRole, Tone>> = {
 	good: 'fine', attention: 'attention', bad: 'bad', quiet: 'quiet', strong: 'strong', before: 'progress', after: 'attention', plain: 'plain',
 };

@@ -1,22 +1,19 @@
 import type {Question} from './question.ts';
 
 /**
-A person's word that the client which wrote a pending revision is dead, and how they know.
-
-It is about that revision alone: the lock of another one, written later, may be held by a client that lives.
-*/
+ * The user's confirmation that the Helm client that wrote a pending revision is dead. It applies only to that revision,
+ * because a later one may belong to a running client.
+ */
 export type Word = {readonly revision: number; readonly reason: string};
 
-/** Asks for that word. */
 export const askWord = (release: string, revision: number): Question => ({
 	id: 'client-dead',
-	title: `Is the client that wrote revision ${revision} of ${release} dead?`,
+	title: `Is the Helm client that wrote revision ${revision} of ${release} dead?`,
 	lines: [
-		'Your word lifts the waiting time: this lock then counts as stale. A rollback writes it to the journal, with the reason.',
-		'A client that still runs may write over whatever is done next.',
+		'Confirming treats the lock as stale without waiting. A rollback records your reason in the journal.',
+		'If the client is still running, it may overwrite your next change.',
 	],
 	steps: [{prompt: 'How do you know?', expected: null}],
 });
 
-/** Said when another revision is the lock now, so that the word counts no more. */
-export const otherLock = ({revision}: Word): string => `Another revision is the newest now: what you said of the client of ${revision} does not count for it.`;
+export const otherLock = ({revision}: Word): string => `The latest revision changed, so your override for revision ${revision} no longer applies.`;

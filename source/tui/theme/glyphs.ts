@@ -1,21 +1,20 @@
 import {type Shown, words} from '../../core/text/shown.ts';
 
-/** What a status glyph stands for; the word is always beside it. */
+/** A status icon, always displayed next to a text label. */
 export type StatusGlyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
 
-/** The marks that components draw. */
 export type Glyphs = {
 	readonly status: Readonly<Record<StatusGlyph, Shown>>;
-	/** Columns that a status glyph takes. */
+	/** The width of a status icon in columns. */
 	readonly statusWidth: number;
 	readonly cursor: Shown;
 	readonly rule: Shown;
 	readonly caret: Shown;
 	readonly separator: Shown;
 	readonly crumb: Shown;
-	/** Stands between two panes. */
+	/** The vertical divider between two panes. */
 	readonly wall: Shown;
-	/** Makes text drawable: in a terminal without UTF-8 everything outside of ASCII is replaced. */
+	/** Replaces non-ASCII characters if the terminal does not support UTF-8. */
 	readonly draw: (text: Shown) => Shown;
 };
 
@@ -33,7 +32,7 @@ const unicode: Glyphs = {
 	draw: text => text,
 };
 
-/** Replacements that keep the sense; all else outside of ASCII becomes a question mark. */
+/** Any non-ASCII character not listed here becomes a question mark. */
 const replacements: Readonly<Record<string, string>> = {
 	'✔': 'ok', '▲': '!', '✖': 'x', '◷': '..', '◆': '??', '○': '--', '▸': '>', '◂': '<', '▾': 'v', '▴': '^', '─': '-', '│': '|', '┬': '+', '┼': '+', '┴': '+', '╪': '#', '┌': '+', '┐': '+', '└': '+', '┘': '+', '├': '+', '┤': '+',
 	'⋮': ':', '·': '.', '›': '>', '…': '~', '⏎': 'Enter', '↑': 'Up', '↓': 'Down', '←': 'Left', '→': '->', '⟨': '<', '⟩': '>', '▏': '_', '█': '#', '≥': '>=', '“': '"', '”': '"', '‘': '\'', '’': '\'', '–': '-', '—': '-', ' ': ' ',
@@ -41,7 +40,7 @@ const replacements: Readonly<Record<string, string>> = {
 
 const toAscii = (text: Shown): Shown => /^[\u{20}-\u{7E}]*$/v.test(text)
 	? text
-	// Each grapheme becomes text of our own table or a question mark, so what was shown stays shown.
+	// The cast is safe because every replacement is a constant.
 	: text.normalize('NFC').replaceAll(/[^\u{20}-\u{7E}]/gv, grapheme => replacements[grapheme] ?? '?') as Shown;
 
 const ascii: Glyphs = {
@@ -58,17 +57,13 @@ const ascii: Glyphs = {
 	draw: toAscii,
 };
 
-/** The set of marks for a terminal. */
 export const glyphsFor = (drawsUnicode: boolean): Glyphs => drawsUnicode ? unicode : ascii;
 
-/**
-Whether a terminal can be trusted with marks outside of ASCII: its locale says UTF-8, and it is neither `dumb` nor the Linux console, whose font lacks them.
-*/
+/** Requires a UTF-8 locale. Excludes `dumb` terminals and the Linux console, whose font lacks the glyphs. */
 export const drawsUnicode = (environment: Readonly<Record<string, string | undefined>>): boolean => {
-	// The first that is set and not empty decides, as in the C library.
+	// The first non-empty variable takes precedence, as in the C library.
 	const locale = ['LC_ALL', 'LC_CTYPE', 'LANG'].map(name => environment[name] ?? '').find(value => value !== '') ?? '';
 	return /utf-?8/iv.test(locale) && !['dumb', 'linux'].includes(environment['TERM'] ?? '');
 };
 
-/** Whether colour is refused: `NO_COLOR` set to anything but nothing. */
 export const refusesColour = (environment: Readonly<Record<string, string | undefined>>): boolean => (environment['NO_COLOR'] ?? '') !== '';

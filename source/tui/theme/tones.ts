@@ -1,11 +1,12 @@
 import type {TextProps} from 'ink';
 
-/** Roles that text can have on screen. Components name roles, never colours. */
+/** Semantic text styles. Components use these names instead of colors. */
 export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' | 'progress' | 'odd' | 'gone' | 'accent';
 
 /**
-How each role looks. Only the sixteen colours that every terminal's own palette defines, so that it stays readable on light and dark backgrounds; words and glyphs carry the meaning, colour repeats it.
-*/
+ * Uses only the 16 standard terminal colors, which stay readable on light and dark backgrounds. Color never conveys
+ * meaning on its own.
+ */
 export const toneProps: Readonly<Record<Tone, Omit<TextProps, 'children'>>> = {
 	plain: {},
 	strong: {bold: true},
