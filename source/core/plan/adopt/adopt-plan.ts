@@ -12,7 +12,6 @@ import {plannedObject} from './planned-objects.ts';
 import {againstAll, againstObject, calledAs} from './stops.ts';
 import type {AdoptFacts, AdoptObject, AdoptPlan} from './types.ts';
 
-/** An object with what is decided about it. */
 type Deed = {readonly object: AdoptObject; readonly address: string; readonly patch: ObjectPatch | null; readonly stops: readonly Stop[]};
 
 const deedOf = (object: AdoptObject, facts: AdoptFacts): Deed => {
@@ -33,36 +32,34 @@ const writeOf = ({address, patch}: Deed & {readonly patch: ObjectPatch}, {direct
 	const isMarked = patch.changes.some(({pointer}) => pointer.includes('meta.helm.sh'));
 	const disowned = [...new Set(patch.disowned.map(({manager}) => manager))];
 	return writeStep(patch, {
-		title: isAdopting ? (isMarked ? `adopt ${address}` : `mark ${address}`) : `let ${address} go`,
+		title: isAdopting ? (isMarked ? `adopt ${address}` : `update the metadata of ${address}`) : `detach ${address}`,
 		effect: [
-			isAdopting ? (isMarked ? `Helm takes it for ${release.name}'s; its content stays` : 'its marks and its policy are as wanted; its content stays') : `Helm no longer takes it for ${release.name}'s; its content stays`,
-			...disowned.length === 0 ? [] : [`what ${disowned.join(' and ')} set is held by nobody any more in managedFields, so that the next upgrade may change it`],
+			isAdopting ? (isMarked ? `Helm treats it as owned by ${release.name}; only metadata changes` : 'sets its ownership label and resource policy; only metadata changes') : `Helm no longer treats it as owned by ${release.name}; only metadata changes`,
+			...disowned.length === 0 ? [] : [`removes ${disowned.join(' and ')} from managedFields so that the next upgrade can change those fields`],
 		].join('; '),
-		precondition: 'the object has the uid of this plan and these values: the API server refuses the write otherwise',
-		reverse: 'helm-triage undo puts the old values back, as long as no newer revision was written',
+		precondition: 'the resource still has the planned UID and field values; otherwise the API server rejects the write',
+		reverse: 'helm-triage undo restores the old values unless a newer revision exists',
 	});
 };
 
-/** The steps: the records and the objects are saved first, and all is read again last. None where nothing is written. */
+/** Returns the backup, write and verification steps, or no steps if there is nothing to write. */
 const stepsOf = (deeds: readonly Deed[], facts: AdoptFacts): readonly PlanStep[] => {
 	const writes = deeds.flatMap(({patch, ...deed}) => patch === null ? [] : [writeOf({...deed, patch}, facts)]);
 	return writes.length === 0
 		? []
 		: [
-			backupStep(`back up ${writes.length === 1 ? 'the object' : `${writes.length} objects`} and the records of ${facts.history.release.name}`, 'writes each to a file, whole, readable by you alone'),
+			backupStep(`back up ${writes.length === 1 ? 'the resource' : `${writes.length} resources`} and the release records of ${facts.history.release.name}`, 'saves a full copy of each to a file that only you can read'),
 			...writes,
-			{...checkStep('check that every object has what was written', 'the writes are done'), effect: 'reads the objects again'},
+			{...checkStep('check that every resource was updated', 'all writes have completed'), effect: 'reads the resources again'},
 		];
 };
 
-/** The same object named twice is one. */
 const distinct = (objects: readonly AdoptObject[]): readonly AdoptObject[] => new Map(objects.map(object => [object.name === null ? `"${object.text}` : addressOf(object.name), object])).values().toArray();
 
 /**
-Makes the plan of an adoption, or of letting objects go, from facts alone: for each object its owner, and each field that is written.
-
-One object that may not be adopted stops the whole: nothing of a decision is done that a person did not see as it is.
-*/
+ * Builds the plan that adds or removes Helm ownership metadata, listing each resource's owner and changed fields.
+ * One ineligible resource blocks the whole plan, so the user never gets only part of what they previewed.
+ */
 export const adoptPlan = (facts: AdoptFacts): AdoptPlan => {
 	const deeds = distinct(facts.objects).map(object => deedOf(object, facts));
 	const refused = deeds.filter(({patch, stops}) => patch === null && stops.length > 0);

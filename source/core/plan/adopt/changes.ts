@@ -11,7 +11,7 @@ type Release = {readonly name: string; readonly namespace: string};
 const labels = (key: string): readonly string[] => ['metadata', 'labels', key];
 const annotations = (key: string): readonly string[] => ['metadata', 'annotations', key];
 
-/** Exactly what upgrades and rollbacks look for on a live object. */
+/** The annotation that upgrades and rollbacks check on a live resource before deleting it. */
 const keepPolicy = annotations('helm.sh/resource-policy');
 
 const present = (changes: ReadonlyArray<ObjectChange | null>): readonly ObjectChange[] => changes.filter(change => change !== null);
@@ -22,21 +22,24 @@ const marking = ({live}: AdoptObject, {name, namespace}: Release): readonly Obje
 	changeOf(live, annotations(releaseNamespaceAnnotation), namespace),
 ]);
 
-/** The label goes only where it says Helm. */
+/** The managed-by label is removed only if its value is `Helm`. */
 const unmarking = ({live}: AdoptObject): readonly ObjectChange[] => present([
 	marksOf(live).managedBy === 'Helm' ? changeOf(live, labels(managedByLabel), null) : null,
 	changeOf(live, annotations(releaseNameAnnotation), null),
 	changeOf(live, annotations(releaseNamespaceAnnotation), null),
 ]);
 
-/** Whether an object gets the policy to keep it: one that was named does where that is wanted, and of a whole manifest only what takes more with it when it goes. */
+/**
+ * `--keep` applies to every explicitly named resource. For resources taken from a manifest, it applies only to kinds
+ * whose deletion loses data.
+ */
 export const getsKeep = ({isOfManifest, name}: AdoptObject, {keep}: AdoptChoice): boolean => keep && (!isOfManifest || preciousKinds.has(name?.kind ?? ''));
 
 /**
-The patch that puts a release's marks on a live object or takes them off: the label and the two annotations that Helm goes by (`checkOwnership`, both majors), and the policy to keep it where that is wanted. Null where nothing is to be written.
-
-An object without any mark of a release is not let go of: a label `managed-by: Helm` alone is in many charts.
-*/
+ * Builds the patch that adds or removes the label and two annotations checked by `checkOwnership` in Helm 3 and 4, and
+ * adds the keep policy if requested. Returns null if nothing changes.
+ * A resource that has only `managed-by: Helm` is not detached, because many charts set that label themselves.
+ */
 export const adoptPatch = (object: AdoptObject, choice: AdoptChoice, release: Release): ObjectPatch | null => {
 	const {direction} = choice;
 	const {name, live, owner} = object;

@@ -5,22 +5,27 @@ import type {ManagerReference} from '../types.ts';
 import {managedEntries} from '../writes/object-patch.ts';
 import {ourManager} from '../writes/our-manager.ts';
 
-/** Programs that write when a person calls them, and Helm itself: what they hold, nobody guards. By their whole name, or its beginning. */
+/** Field managers of command-line tools, including Helm. No controller reconciles the fields they own. */
 const peoples: ReadonlySet<string> = new Set(['kubectl', 'oc', 'helm', 'before-first-apply']);
 
 const isPersons = (manager: string): boolean => peoples.has(manager) || manager.startsWith('kubectl-') || /^helm[\-34v]/v.test(manager);
 
 /**
-The writers whose hold on an object's fields ends when a release adopts it: people's tools, and whatever Helm held it before.
-
-As long as they hold a field, the first upgrade by Helm 4 that changes it is refused with a conflict; as long as `helm` holds one that the chart does not list, it takes the field away (both seen on 4.3.1). The values stay. Entries of a subresource (`scale`, `status`) are a controller's.
-*/
+ * Returns the field managers to remove on adoption: command-line tools and earlier Helm clients. Field values do not
+ * change.
+ * If they stayed, the first Helm 4 upgrade to change one of their fields would fail with a conflict, and fields owned
+ * by `helm` that the chart omits would be deleted (both verified on Helm 4.3.1). Subresource entries (`scale`,
+ * `status`) belong to controllers and are kept.
+ */
 export const disownedIn = (live: JsonValue): readonly ManagerReference[] => managedEntries(live).flatMap(({manager, operation, subresource}) => typeof manager === 'string' && typeof operation === 'string' && (subresource ?? '') === '' && isPersons(manager) ? [{manager, operation}] : []);
 
-/** Kubernetes' own, which write beside the status what no chart sets: revisions, volume names. */
+/** Apart from status, these write only fields that charts do not set, such as revisions and volume names. */
 const ofKubernetes: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler', 'kube-apiserver']);
 
-/** Writers that still hold fields afterwards, in words: where the chart says otherwise, Helm 4 is refused with a conflict. An autoscaler holds the replicas by the subresource `scale`. */
+/**
+ * Describes the field managers that remain after adoption. Helm 4 fails with a conflict if the chart changes their
+ * fields. An autoscaler owns `replicas` through the `scale` subresource.
+ */
 export const holdersLeft = (live: JsonValue): readonly string[] => {
 	const gone = disownedIn(live);
 	const left = readManagedFields(live).filter(({manager, operation, subresource, paths}) => manager !== ourManager

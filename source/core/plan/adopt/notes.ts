@@ -6,41 +6,40 @@ import {inTheWay, keepWay} from './keep-way.ts';
 import {holdersLeft} from './managers.ts';
 import type {AdoptFacts, AdoptObject} from './types.ts';
 
-/** An object that the plan writes, or does not, by its address. */
 export type Decided = {readonly object: AdoptObject; readonly address: string; readonly isWritten: boolean};
 
 const many = (objects: readonly Decided[]): string => objects.length <= 3 ? joinAnd(objects.map(({address}) => address)) : `${objects.slice(0, 3).map(({address}) => address).join(', ')} and ${objects.length - 3} more`;
 
-/** What a person must know who makes an object Helm's: it goes when its release goes. */
+/** Warns that Helm can delete a resource once it is adopted. */
 const ofDeletion = (facts: AdoptFacts, written: readonly Decided[]): readonly string[] => {
 	const {history: {release}} = facts;
 	const kept = written.filter(({object}) => getsKeep(object, facts) || isKeptLive(object.live));
 	const free = written.filter(one => !kept.includes(one));
 	return [
-		...free.length === 0 ? [] : [`Once a revision of ${release.name} lists ${many(free)}, an uninstall deletes ${free.length === 1 ? 'it' : 'them'}, and so does a rollback or an upgrade to a manifest without ${free.length === 1 ? 'it' : 'them'}.`],
-		...kept.length === 0 ? [] : [`helm.sh/resource-policy: keep on the live object holds at upgrades and rollbacks. An uninstall reads the stored manifest instead, and deletes ${many(kept)} unless that says keep too: put it into the chart, or \`helm-triage repair ${release.name} --fix keep\` once a revision lists ${kept.length === 1 ? 'it' : 'them'}.`],
+		...free.length === 0 ? [] : [`Once a revision of ${release.name} lists ${many(free)}, Helm deletes ${free.length === 1 ? 'it' : 'them'} on uninstall, or on a rollback or upgrade to a manifest without ${free.length === 1 ? 'it' : 'them'}.`],
+		...kept.length === 0 ? [] : [`helm.sh/resource-policy: keep on a live resource applies to upgrades and rollbacks. An uninstall deletes ${many(kept)} unless the stored manifest also has the annotation. Add it to the chart, or run \`helm-triage repair ${release.name} --fix keep\` once a revision lists ${kept.length === 1 ? 'it' : 'them'}.`],
 	];
 };
 
 const ofContent = ({history: {release}}: AdoptFacts, written: readonly Decided[]): readonly string[] => {
 	const held = written.map(({object, address}) => ({address, holders: holdersLeft(object.live)})).filter(({holders}) => holders.length > 0);
 	return [
-		`Only metadata is written now. The next upgrade of ${release.name} whose chart lists ${written.length === 1 ? 'the object' : 'these objects'} puts the chart's content in.`,
-		...held.map(({address, holders}) => `${joinAnd(holders)} ${holders.length === 1 ? 'holds' : 'hold'} fields of ${address}: where the chart says otherwise, Helm 4 is refused with a conflict, and --force-conflicts takes the field.`),
+		`Only metadata changes now. The next upgrade of ${release.name} that includes ${written.length === 1 ? 'the resource' : 'these resources'} applies the chart's content.`,
+		...held.map(({address, holders}) => `${joinAnd(holders)} ${holders.length === 1 ? 'owns' : 'own'} fields of ${address}. If the chart changes them, Helm 4 fails with a conflict unless you pass --force-conflicts.`),
 	];
 };
 
-/** A release that is gone, or uninstalled, can come back and take its object. */
+/** A deleted or uninstalled release can be restored and reclaim its resources. */
 const ofFormer = (written: readonly Decided[]): readonly string[] => written.flatMap(({object: {marked}, address}) => marked?.state === 'uninstalled'
-	? [`${address} was release ${marked.namespace}/${marked.name}'s, which is uninstalled with its history kept: a rollback of that one takes it back.`]
-	: (marked?.state === 'none' ? [`${address} carries the marks of release ${marked.namespace}/${marked.name}, of which there is no record.`] : []));
+	? [`${address} belonged to release ${marked.namespace}/${marked.name}, which was uninstalled with --keep-history. Rolling back that release would reclaim it.`]
+	: (marked?.state === 'none' ? [`${address} has the ownership metadata of release ${marked.namespace}/${marked.name}, which has no release records.`] : []));
 
 const ofLetting = ({history: {release}, keep}: AdoptFacts, written: readonly Decided[]): readonly string[] => [
-	`Afterwards ${release.name} has no hold on ${many(written)}: an upgrade whose chart lists ${written.length === 1 ? 'it' : 'them'} is refused (invalid ownership metadata), unless its deployed revision lists ${written.length === 1 ? 'it' : 'them'} already.`,
-	...keep ? ['helm.sh/resource-policy: keep stays on the object; it does nothing without an owner.'] : [],
+	`${release.name} will no longer own ${many(written)}. An upgrade that includes ${written.length === 1 ? 'it' : 'them'} fails with "invalid ownership metadata" unless the deployed revision already lists ${written.length === 1 ? 'it' : 'them'}.`,
+	...keep ? ['helm.sh/resource-policy: keep stays on the resource but has no effect while no release owns it.'] : [],
 ];
 
-/** What to know beside the reasons: nothing in here stops. */
+/** Returns informational notes, which never block the plan. */
 export const adoptNotes = (facts: AdoptFacts, decided: readonly Decided[]): readonly string[] => {
 	const written = decided.filter(({isWritten}) => isWritten);
 	const taken = written.filter(({object}) => object.owner.kind !== 'this-release');

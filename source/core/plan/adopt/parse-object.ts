@@ -1,9 +1,9 @@
 import {groupOf, type ObjectName} from '../../manifest/address.ts';
 
-/** A kind that the API server serves, or that charts make most where nobody can be asked. */
+/** A kind from API discovery or, offline, from the list of kinds common in charts. */
 export type NamedKind = {readonly apiVersion: string; readonly kind: string; readonly plural?: string; readonly namespaced?: boolean};
 
-/** The short names of kubectl for kinds of Kubernetes itself; discovery is not asked for them. */
+/** The kubectl short names of built-in kinds. They are not read from API discovery. */
 const shortNames: ReadonlyMap<string, string> = new Map([
 	['cj', 'CronJob'],
 	['cm', 'ConfigMap'],
@@ -33,17 +33,18 @@ const isCalled = ({kind, plural}: NamedKind, word: string): boolean => {
 	return kind.toLowerCase() === lower || plural === lower || shortNames.get(lower) === kind;
 };
 
-/** `apps`, and `v1.apps` as kubectl takes it. */
+/** Accepts both `apps` and `v1.apps`, as kubectl does. */
 const isIn = ({apiVersion}: NamedKind, group: string): boolean => groupOf(apiVersion) === group || apiVersion.split('/').toReversed().join('.') === group;
 
-/** Whether a text has the form of an object's address at all: `TYPE/NAME` or `TYPE/NAMESPACE/NAME`. */
+/** Checks for the form `TYPE/NAME` or `TYPE/NAMESPACE/NAME`. */
 export const isAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\/]+){1,2}$/v.test(text);
 
 /**
-The objects that a text can mean: `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME`, and as kubectl has it `deployment/name`, `deploy/name`, `deployments.v1.apps/name`. One for each group that has a kind of that name; none where no kind has it, or a cluster-scoped one is given a namespace.
-
-What is named without a namespace is looked for in `namespace`. A kind without its group means the core group's, where that has one.
-*/
+ * Resolves `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME` or a kubectl form (`deployment/name`,
+ * `deploy/name`, `deployments.v1.apps/name`) to one resource per matching API group. The result is empty for an unknown
+ * kind, or a cluster-scoped kind given with a namespace.
+ * `namespace` is the default namespace. If no group is given, the core group takes precedence.
+ */
 export const objectsNamed = (text: string, kinds: readonly NamedKind[], namespace: string): readonly ObjectName[] => {
 	const [type = '', ...rest] = text.split('/');
 	const [word = '', ...parts] = type.split('.');

@@ -20,22 +20,21 @@ const fieldsOf = ({live}: AdoptObject, patch: ObjectPatch): readonly PlannedFiel
 	}));
 };
 
-/** Whose an object is, in a sentence. */
 const whose = ({owner, marked, listedBy, listedHere}: AdoptObject): string => {
 	const listed = listedHere.length === 0 ? '' : `; ${listedHere.length === 1 ? 'revision' : 'revisions'} ${listedHere.join(' and ')} of this release ${listedHere.length === 1 ? 'lists' : 'list'} it`;
 	switch (owner.kind) {
 		case 'this-release': {
-			return `it carries the marks of this release${listed}`;
+			return `it has the ownership metadata of this release${listed}`;
 		}
 
 		case 'other-release': {
 			const states = {
 				live: '',
-				uninstalled: ', which is uninstalled with its history kept',
-				none: ', of which there is no record',
-				unknown: ', whose records were not read',
+				uninstalled: ', which was uninstalled with --keep-history',
+				none: ', which has no release records',
+				unknown: ', whose release records were not read',
 			} as const;
-			return `it carries the marks of release ${owner.namespace}/${owner.name}${marked === null ? '' : states[marked.state]}${listed}`;
+			return `it has the ownership metadata of release ${owner.namespace}/${owner.name}${marked === null ? '' : states[marked.state]}${listed}`;
 		}
 
 		case 'controller': {
@@ -43,20 +42,22 @@ const whose = ({owner, marked, listedBy, listedHere}: AdoptObject): string => {
 		}
 
 		case 'nobody': {
-			return `${listedBy.length === 0 ? 'nobody owns it' : `release ${listedBy.join(' and ')} lists it`}${listed}`;
+			return `${listedBy.length === 0 ? 'it has no owner' : `release ${listedBy.join(' and ')} lists it`}${listed}`;
 		}
 
 		case 'absent': {
-			return 'it is not there';
+			return 'it does not exist';
 		}
 
 		case 'unknown': {
-			return 'whose it is was not read';
+			return 'its owner was not checked';
 		}
 	}
 };
 
-/** An object of the plan with its fields and its owner. `stops` are those that are about it; one that nobody can lift refuses it. */
+/**
+ * `blocker` is a blocker on this resource that cannot be acknowledged. If it is set, the resource is shown as rejected.
+ */
 export const plannedObject = (object: AdoptObject, address: string, patch: ObjectPatch | null, refusal: Stop | null): PlannedObject => {
 	const {name, live} = object;
 	const {release, namespace} = marksOf(live);

@@ -6,56 +6,61 @@ import type {Stop} from '../stops/stop.ts';
 import type {Plan} from '../types.ts';
 import type {WriteSetting} from '../writes/plan-of-writes.ts';
 
-/** Which way: Helm's marks are put on objects, or taken off. `keep` puts `helm.sh/resource-policy: keep` on them too. */
+/** `adopt` adds Helm ownership metadata and `let-go` removes it. `keep` also sets `helm.sh/resource-policy: keep`. */
 export type AdoptChoice = {readonly direction: 'adopt' | 'let-go'; readonly keep: boolean};
 
-/** A release that is not the one that adopts: `lists` says whether its newest or its deployed revision lists the object. */
+/** A release other than the adopting one. `lists` is true if its latest or deployed revision includes the resource. */
 export type OtherRelease = {readonly namespace: string; readonly name: string; readonly lists: boolean | null; readonly state: 'live' | 'uninstalled' | 'none' | 'unknown'};
 
-/** An object that was asked for, and what was found of it. */
+/** A requested resource and the result of looking it up. */
 export type AdoptObject = {
-	/** As it was written, or as a file names it. */
+	/** The name as given on the command line or in a file. */
 	readonly text: string;
-	/** Whether a manifest named it among others: then `keep` is meant for claims, namespaces and definitions alone. */
+	/** True if the resource came from a manifest. `keep` then applies only to PVCs, namespaces and CRDs. */
 	readonly isOfManifest: boolean;
-	/** `no-kind`: the API server serves no such kind; `several`: the kind's name is that of more than one. */
+	/** `no-kind`: the cluster does not serve the kind. `several`: the kind name is ambiguous. */
 	readonly found: 'one' | 'none' | 'several' | 'no-kind' | 'unread';
-	/** Of `several` all of them, by address. */
+	/** Addresses of all matches when `found` is `several`. */
 	readonly candidates: readonly string[];
-	/** Null for what no kind is served of. */
+	/** Null if the cluster does not serve the kind. */
 	readonly name: ObjectName | null;
-	/** The object whole; null where it is not there or may not be read. */
+	/** The full live resource, or null if it is missing or unreadable. */
 	readonly live: JsonValue;
-	/** The missing right of `unread`, as `get Secret`; null where it failed for another reason. */
+	/**
+	 * The missing permission, such as `get Secret`, when `found` is `unread`. Null if the read failed for another
+	 * reason.
+	 */
 	readonly verb: string | null;
-	/** Whose it is by its marks, its owner references and the marks of tools. */
+	/** Derived from Helm ownership metadata, ownerReferences and the metadata of other tools. */
 	readonly owner: ObjectOwner;
-	/** The release that its marks name, where that is another one. */
+	/** The release named by the ownership annotations, if it is not this one. */
 	readonly marked: OtherRelease | null;
-	/** Other releases whose newest or deployed revision lists it, as `NAMESPACE/NAME`, whatever its marks say. */
+	/**
+	 * Other releases (`NAMESPACE/NAME`) whose latest or deployed revision lists the resource, regardless of ownership
+	 * metadata.
+	 */
 	readonly listedBy: readonly string[];
-	/** The newest and the deployed revision of this release, as far as they list it. */
+	/** Which of this release's latest and deployed revisions list the resource. */
 	readonly listedHere: readonly number[];
 };
 
-/** Everything that the plan of an adoption is made from, frozen. */
+/** The inputs to an adoption plan. */
 export type AdoptFacts = WriteSetting & AdoptChoice & {
 	readonly objects: readonly AdoptObject[];
 	readonly owners: readonly Owner[];
 	readonly lock: Lock | null;
 	readonly clientDead: string | null;
-	/** Namespaces whose releases may not be read, so that nobody can say whether one of them lists an object. */
+	/** Namespaces whose releases could not be read and might list one of the resources. */
 	readonly unlooked: readonly string[];
-	/** What a file named and is no matter of this, one sentence each. */
+	/** Notes about manifest entries that adoption skips, one sentence each. */
 	readonly remarks: readonly string[];
-	/** Rights that the writes take and the person lacks. */
+	/** Blockers for RBAC permissions that the user lacks. */
 	readonly denied: readonly Stop[];
-	/** Flags by which another run of helm-triage looks at the same place. */
+	/** Flags that point another helm-triage command at the same cluster. */
 	readonly ownFlags: readonly string[];
 };
 
-/** The plan of an adoption, or of letting objects go. */
+/** A plan that adds or removes Helm ownership metadata. */
 export type AdoptPlan = Plan & {readonly action: AdoptChoice['direction']};
 
-/** Whether a plan is that of an adoption, or of letting objects go. */
 export const isAdoption = (plan: Plan): plan is AdoptPlan => plan.action === 'adopt' || plan.action === 'let-go';

@@ -13,15 +13,21 @@ import {offerOf} from './offer.ts';
 import type {Fix, RepairFacts, RepairOffer} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
-/** Why a record should go: Helm cannot read it, it is a copy under a number that another one has, or it was moved or copied here. */
+/**
+ * A record that is undecodable (`unreadable`), duplicates a revision number (`copy`) or was moved or copied from
+ * another location (`elsewhere`).
+ */
 export type Useless = {readonly revision: Revision; readonly why: 'unreadable' | 'copy' | 'elsewhere'};
 
-/** A record that Helm itself made has its revision in its name; of two with one number the other is the copy. */
+/**
+ * Helm puts the revision number in the record name. If two records share a number, the one whose name does not match is
+ * the duplicate.
+ */
 const isCopy = ({revisions}: History, one: Revision): boolean => revisions.some(other => other !== one && other.revision === one.revision && other.revision !== null && isRead(other)
 	&& parseRecordName(other.record.object.name)?.revision === other.revision
 	&& parseRecordName(one.record.object.name)?.revision !== one.revision);
 
-/** The records that are no use to Helm, the newest first. */
+/** The result is sorted newest first. */
 export const uselessIn = (history: History): readonly Useless[] => history.revisions.flatMap((revision): readonly Useless[] => {
 	const {decoded} = revision.record;
 	if (decoded?.helm2 !== null) {
@@ -41,44 +47,46 @@ const sawOf = ({revision: {record, mismatches, fault, ...revision}, why}: Useles
 	const {name} = record.object;
 	switch (why) {
 		case 'unreadable': {
-			return `${name} cannot be read by Helm: ${fault?.message ?? record.decoded?.fault?.message ?? 'its body is no release.'}`;
+			return `Helm cannot read ${name}: ${fault?.message ?? record.decoded?.fault?.message ?? 'its payload is not a release.'}`;
 		}
 
 		case 'copy': {
-			return `${name} holds revision ${revision.revision}, which another record has under its own name.`;
+			return `${name} duplicates revision ${revision.revision}, which already has a correctly named record.`;
 		}
 
 		case 'elsewhere': {
-			return `${name} was moved or copied: ${joinAnd(mismatches.filter(({field}) => field !== 'status').map(({field, body, object}) => `its body says ${field} ${body ?? 'nothing'}, its object ${object ?? 'nothing'}`))}.`;
+			return `${name} was moved or copied: ${joinAnd(mismatches.filter(({field}) => field !== 'status').map(({field, body, object}) => `${field} is ${body ?? 'unset'} in the payload but ${object ?? 'unset'} in the metadata`))}.`;
 		}
 	}
 };
 
 const effects: Readonly<Record<Useless['why'], string>> = {
-	unreadable: 'its number is free again; Helm works on with the records that it reads, and nothing live changes',
-	copy: 'one record holds the revision; nothing live changes',
-	elsewhere: 'Helm finds no release here that belongs elsewhere; nothing live changes',
+	unreadable: 'its revision number becomes free and Helm uses the remaining records; live resources do not change',
+	copy: 'only one record remains for the revision; live resources do not change',
+	elsewhere: 'Helm no longer finds the misplaced release here; live resources do not change',
 };
 
-/** The most objects that are told one by one. */
 const most = 10;
 
-/** What is live with this release's marks and in no manifest that Helm reads: what a broken revision alone had created would be among it. */
+/**
+ * Reports live resources that this release owns but no readable manifest lists. They include any that only the corrupt
+ * revision created.
+ */
 const leftLive = ({drift}: Facts): readonly string[] => {
 	if (!drift.known) {
-		return ['Live objects were not read: what this revision alone had created is not known. It stays, unknown to Helm.'];
+		return ['Live resources were not read. Any that only this revision created will remain, untracked by Helm.'];
 	}
 
 	const unlisted = drift.value.report.objects.filter(({state}) => state === 'unlisted').map(({address}) => address);
 	if (unlisted.length === 0) {
-		return ['No live object carries this release\'s marks that the base does not list.'];
+		return ['All live resources owned by this release are in the manifest that Helm will use.'];
 	}
 
 	const more = unlisted.length > most ? ` and ${unlisted.length - most} more` : '';
-	return [`Live with this release's marks, and not listed by the revision that Helm goes on from: ${joinAnd(unlisted.slice(0, most))}${more}. They stay, unknown to Helm, until a chart lists them again.`];
+	return [`Owned by this release but not in the manifest that Helm will use: ${joinAnd(unlisted.slice(0, most))}${more}. They remain untracked until a chart includes them again.`];
 };
 
-/** The record that is meant where none is named: the one in the way of the next, else the only one. */
+/** Without `--record`, picks the record that blocks the next revision, or the only candidate. */
 const meant = (facts: Facts, found: readonly Useless[]): Useless | null => {
 	const blocking = inTheWay(facts.history);
 	return found.find(({revision}) => revision === blocking) ?? (found.length === 1 ? found[0]! : null);
@@ -88,8 +96,8 @@ const chosen = ({facts, choice}: RepairFacts): Useless | Stop => {
 	const found = uselessIn(facts.history);
 	if (choice.record === null) {
 		return meant(facts, found) ?? (found.length === 0
-			? stop('nothing-to-repair', 'Every record can be read, and each is in its place.')
-			: stop('name-one', `Several records could be set aside: ${joinAnd(found.map(({revision}) => revision.record.object.name))}. Name one with --record.`));
+			? stop('nothing-to-repair', 'All release records are readable, and none is duplicated or misplaced.')
+			: stop('name-one', `Several release records could be deleted: ${joinAnd(found.map(({revision}) => revision.record.object.name))}. Choose one with --record.`));
 	}
 
 	const named = recordsNamed(facts.history, choice.record);
@@ -100,33 +108,33 @@ const chosen = ({facts, choice}: RepairFacts): Useless | Stop => {
 	}
 
 	if (useless.length > 1) {
-		return stop('name-one', `Several records are called ${choice.record}: ${joinAnd(useless.map(({revision}) => revision.record.object.name))}. Name one by its object.`);
+		return stop('name-one', `Several release records match ${choice.record}: ${joinAnd(useless.map(({revision}) => revision.record.object.name))}. Pass the full name to --record.`);
 	}
 
 	return first === undefined
-		? stop('name-one', `There is no record ${choice.record}.`)
-		: stop('not-repairable', whyNotSetAside(facts, first) ?? `${first.record.object.name} can be read and is in its place; the newest one of a lock is set aside by helm-triage unlock --to aside.`, first.record.object.name);
+		? stop('name-one', `Release record ${choice.record} was not found.`)
+		: stop('not-repairable', whyNotSetAside(facts, first) ?? `${first.record.object.name} is a valid release record. To delete a pending revision that locks the release, use helm-triage unlock --to aside.`, first.record.object.name);
 };
 
-/** A record that says that it belongs elsewhere, and is not there, is the only memory of it. */
+/** A misplaced record may be the last copy if the original is missing from its namespace. */
 const onlyCopy = ({revision, why}: Useless, {originals}: Pick<RepairFacts, 'originals'>): readonly Stop[] => {
 	const home = revision.record.decoded?.release?.namespace ?? null;
 	return why !== 'elsewhere' || (home !== null && home !== revision.record.object.namespace && originals?.includes(home) === true)
 		? []
-		: [stop('only-copy', `Whether the record that this one was made from still exists is not known${home === null ? '' : `: no record of this name was found in namespace ${home}`}. The backup will be the only copy.`, revision.record.object.name)];
+		: [stop('only-copy', `The original of this release record may no longer exist${home === null ? '' : `: no record with this name was found in namespace ${home}`}. The backup would be the only copy.`, revision.record.object.name)];
 };
 
 const offerFor = (facts: Facts, useless: Useless): RepairOffer => offerOf(facts, {
 	fix: 'aside',
-	title: `Set ${recordWords(useless.revision, isAlone(facts.history, useless.revision))} aside`,
+	title: `Back up and delete ${recordWords(useless.revision, isAlone(facts.history, useless.revision))}`,
 	risk: 'medium',
 	evidence: [sawOf(useless), ...useless.why === 'unreadable' ? leftLive(facts) : []],
-	effect: `The record is saved and taken away: ${effects[useless.why]}.`,
+	effect: `The release record is backed up and deleted: ${effects[useless.why]}.`,
 	needs: null,
 	more: [`--record=${useless.revision.record.object.name}`],
 });
 
-/** Takes away a record that is no use to Helm; what it held is in the backup. */
+/** Backs up and deletes a release record that Helm cannot use. */
 export const aside: Fix = {
 	code: 'aside',
 	offers: facts => uselessIn(facts.history).map(useless => offerFor(facts, useless)),
@@ -140,10 +148,10 @@ export const aside: Fix = {
 		const {facts} = repair;
 		return {
 			from: revision.revision,
-			writes: [writeStep(removalPatch(revision), {title: `take ${revision.record.object.name} away`, effect: effects[why]})],
+			writes: [writeStep(removalPatch(revision), {title: `delete ${revision.record.object.name}`, effect: effects[why]})],
 			stops: onlyCopy(useless, repair),
 			notes: [sawOf(useless), ...why === 'unreadable' ? leftLive(facts) : []],
-			check: `check that ${revision.record.object.name} is gone`,
+			check: `check that ${revision.record.object.name} is deleted`,
 		};
 	},
 };

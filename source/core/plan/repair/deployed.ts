@@ -13,12 +13,14 @@ import {offerOf} from './offer.ts';
 import type {Fix, RepairChoice} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
-/** Records that say deployed in body or label. Helm looks by the label, and supersedes the highest alone. */
+/**
+ * Returns records whose payload or label is `deployed`. Helm queries by label and supersedes only the highest revision.
+ */
 export const deployedOf = ({history}: Facts): readonly Revision[] => history.revisions.filter(revision => isRead(revision) && !isElsewhere(revision) && saysDeployed(revision));
 
 const textOf = ({record}: Revision): string | null => record.decoded?.release?.description ?? null;
 
-/** The one that stays: as named, else the newest that completed; null where none did. */
+/** Returns the revision given with `--record`, otherwise the latest one that completed, or null. */
 const stays = (facts: Facts, {record}: Pick<RepairChoice, 'record'>): Revision | null => {
 	const found = deployedOf(facts);
 	return record === null
@@ -26,20 +28,20 @@ const stays = (facts: Facts, {record}: Pick<RepairChoice, 'record'>): Revision |
 		: recordsNamed(facts.history, record).find(named => found.includes(named)) ?? null;
 };
 
-/** Where live is another one whole, that one is what runs. */
+/** Blocks the repair if the live resources fully match a different deployed revision. */
 const liveIsAnother = (facts: Facts, kept: Revision): readonly Stop[] => {
 	const whole = deployedOf(facts).filter(({revision}) => scoreOf(facts, revision)?.whole === 'yes');
 	return whole.length === 0 || whole.includes(kept)
 		? []
-		: [stop('live-is-another', `What is live is revision ${listNumbers(whole.flatMap(({revision}) => revision === null ? [] : [revision]))}, whole and ready, and not ${kept.revision}. Name the one that runs with --record, or acknowledge this.`, kept.record.object.name)];
+		: [stop('live-is-another', `The live resources are ready and match revision ${listNumbers(whole.flatMap(({revision}) => revision === null ? [] : [revision]))}, not revision ${kept.revision}. Select the running revision with --record, or acknowledge this blocker.`, kept.record.object.name)];
 };
 
 const liveWords = (facts: Facts, {revision}: Revision): string => {
 	const score = scoreOf(facts, revision);
-	return score === null ? 'how much of it is live was not read' : `${score.equal} of ${score.objects} objects are live as it stores them`;
+	return score === null ? 'not compared with the live resources' : `${score.equal} of ${score.objects} live resources match it`;
 };
 
-/** Leaves one revision deployed. */
+/** Marks all but one of the deployed revisions superseded. */
 export const deployed: Fix = {
 	code: 'deployed',
 	offers(facts) {
@@ -49,34 +51,34 @@ export const deployed: Fix = {
 			? []
 			: [offerOf(facts, {
 				fix: 'deployed',
-				title: kept === null ? 'Leave one revision deployed' : `Leave ${kept.revision} deployed, and call the others superseded`,
+				title: kept === null ? 'Keep only one revision deployed' : `Keep revision ${kept.revision} deployed and mark the others superseded`,
 				risk: 'medium',
-				evidence: found.map(revision => `${recordWords(revision)} says deployed; ${liveWords(facts, revision)}`),
-				effect: 'Helm finds one deployed revision. Nothing live changes.',
-				needs: kept === null ? 'the revision that stays deployed: none of them completed; name it with --record' : null,
+				evidence: found.map(revision => `${recordWords(revision)} is marked deployed; ${liveWords(facts, revision)}`),
+				effect: 'Only one revision stays deployed. Live resources do not change.',
+				needs: kept === null ? 'the revision to keep deployed (--record), because none of them completed' : null,
 			})];
 	},
 	plan({facts, choice}) {
 		const found = deployedOf(facts);
 		if (found.length < 2) {
-			return unplanned(stop('nothing-to-repair', found.length === 0 ? 'No revision is deployed.' : `${recordWords(found[0]!)} alone is deployed.`));
+			return unplanned(stop('nothing-to-repair', found.length === 0 ? 'No revision is deployed.' : `Only ${recordWords(found[0]!)} is deployed.`));
 		}
 
 		const kept = stays(facts, choice);
 		if (kept === null) {
-			return unplanned(stop('name-one', choice.record === null ? 'None of the deployed revisions completed: name the one that stays with --record.' : `${choice.record} is none of the deployed revisions.`));
+			return unplanned(stop('name-one', choice.record === null ? 'None of the deployed revisions completed. Choose the one to keep with --record.' : `--record ${choice.record} does not match a deployed revision.`));
 		}
 
 		const own = statusPatch(kept, 'deployed', textOf(kept));
 		return {
 			from: kept.revision,
 			writes: [
-				...own.changes.length === 0 ? [] : [writeStep(own, {title: `mark ${recordWords(kept)} deployed, in body and label`, effect: `Helm takes ${recordWords(kept)} for what runs; nothing live changes`})],
-				...replacedBy(facts.history, kept).map(old => writeStep(statusPatch(old, 'superseded', textOf(old)), {title: `mark ${recordWords(old)} superseded, in body and label`, effect: `Helm takes ${recordWords(kept)} alone for deployed; nothing live changes`})),
+				...own.changes.length === 0 ? [] : [writeStep(own, {title: `mark ${recordWords(kept)} deployed (payload and label)`, effect: `Helm treats ${recordWords(kept)} as the current revision; live resources do not change`})],
+				...replacedBy(facts.history, kept).map(old => writeStep(statusPatch(old, 'superseded', textOf(old)), {title: `mark ${recordWords(old)} superseded (payload and label)`, effect: `${recordWords(kept)} becomes the only deployed revision; live resources do not change`})),
 			],
 			stops: liveIsAnother(facts, kept),
 			notes: found.map(revision => `${recordWords(revision)}: ${liveWords(facts, revision)}.`),
-			check: `check that ${recordWords(kept)} alone is deployed`,
+			check: `check that only ${recordWords(kept)} is deployed`,
 		};
 	},
 };

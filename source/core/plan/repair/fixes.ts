@@ -21,8 +21,7 @@ const all: Readonly<Record<FixCode, Fix>> = {
 	prune,
 };
 
-/** A repair by its code. */
 export const fixBy = (code: FixCode): Fix => all[code];
 
-/** Everything that can be repaired in a release's records, what matters most first. */
+/** Lists the applicable repairs, most important first. */
 export const repairOffers = (facts: Facts): readonly RepairOffer[] => Object.values(all).flatMap(({offers}) => offers(facts));

@@ -23,7 +23,7 @@ import {recordWords, stop, unplanned} from './words.ts';
 
 const objectsOf = (facts: Facts, {record}: Revision): readonly ManifestObject[] => manifestObjects(splitManifest(record.decoded?.release?.manifest ?? ''), facts.release.namespace ?? record.object.namespace ?? '', null);
 
-/** Whether a person means this object: by its address, or by kind and name where that is enough. */
+/** Accepts the full address or a shorter form such as `KIND/NAME`. */
 const isNamed = ({address, apiVersion, kind, namespace, name}: ManifestObject, text: string): boolean => [
 	address,
 	`${kind}/${name}`,
@@ -68,8 +68,8 @@ const chosenIn = (all: readonly ManifestObject[], names: readonly string[], last
 			}
 
 			return [stop('name-one', objects.length === 0
-				? `Revision ${last.revision} stores no object ${name}. Write it as ${addressOf({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
-				: `${name} is the name of several objects: ${joinAnd(objects.map(({address}) => address))}.`, name)];
+				? `Revision ${last.revision} does not contain ${name}. Use the form ${addressOf({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
+				: `${name} matches several resources: ${joinAnd(objects.map(({address}) => address))}.`, name)];
 		}),
 	};
 };
@@ -82,11 +82,11 @@ const planKeep = ({facts, choice}: RepairFacts, last: Revision) => {
 	const manifest = last.record.decoded?.release?.manifest ?? '';
 	const edited = editManifest(manifest, value => ({keep: true, value: keepIn(value, open)}));
 	if (stops.length > 0 || open.length === 0) {
-		return unplanned(...stops, ...stops.length > 0 ? [] : [stop('nothing-to-repair', `The manifest of ${last.revision} keeps ${joinAnd(objects.map(({address}) => address))} already.`)]);
+		return unplanned(...stops, ...stops.length > 0 ? [] : [stop('nothing-to-repair', `Revision ${last.revision} already has the keep policy on ${joinAnd(objects.map(({address}) => address))}.`)]);
 	}
 
 	if (!edited.ok) {
-		return unplanned(stop('not-repairable', `At line ${edited.line} of the manifest an object stands behind an anchor or in a form that cannot be changed by itself.`, last.record.object.name));
+		return unplanned(stop('not-repairable', `The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`, last.record.object.name));
 	}
 
 	const named = joinAnd(open.map(({address}) => address));
@@ -94,18 +94,21 @@ const planKeep = ({facts, choice}: RepairFacts, last: Revision) => {
 		from: last.revision,
 		writes: [writeStep(
 			recordPatch(last, [{path: 'manifest', from: manifest, to: edited.manifest}]),
-			{title: `keep ${named} in the manifest of ${recordWords(last)}`, effect: 'an uninstall of this release leaves it, with any Helm; nothing is applied and nothing live changes'},
+			{title: `add the keep policy to ${named} in ${recordWords(last)}`, effect: 'no Helm version deletes it when uninstalling this release; live resources do not change'},
 		)],
 		stops: [],
 		notes: [
-			'Upgrades and rollbacks ask the live object alone before they delete it: against these it needs the annotation helm.sh/resource-policy with exactly the text keep on itself.',
-			'The next upgrade stores what the chart says: put the annotation into the chart too, or take the object out of it.',
+			'Upgrades and rollbacks check only the live resource before deleting it. To protect it from those, annotate it with exactly helm.sh/resource-policy: keep.',
+			'The next upgrade stores a new manifest. Add the annotation to the chart too, or remove the resource from the chart.',
 		],
-		check: `check that the manifest of ${recordWords(last)} keeps ${named}`,
+		check: `check that ${recordWords(last)} has the keep policy on ${named}`,
 	};
 };
 
-/** Puts the policy to keep an object into the newest stored manifest, which is what an uninstall reads (seen on 3.22.0 and 4.3.1). */
+/**
+ * Adds `helm.sh/resource-policy: keep` to the latest stored manifest, which is where an uninstall reads it (verified on
+ * Helm 3.22.0 and 4.3.1).
+ */
 export const keep: Fix = {
 	code: 'keep',
 	offers(facts) {
@@ -115,10 +118,10 @@ export const keep: Fix = {
 			? []
 			: [offerOf(facts, {
 				fix: 'keep',
-				title: `Keep ${joinAnd(taken.map(({address}) => address))} at an uninstall`,
+				title: `Keep ${joinAnd(taken.map(({address}) => address))} on uninstall`,
 				risk: 'medium',
-				evidence: taken.map(({address, owner}) => `${address} belongs to ${owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : 'somebody else'} by now, and revision ${last?.revision} lists it`),
-				effect: 'An uninstall of this release leaves what another one uses, with any Helm. Nothing is applied.',
+				evidence: taken.map(({address, owner}) => `${address} now belongs to ${owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : 'another owner'}, but revision ${last?.revision} still lists it`),
+				effect: 'Uninstalling this release, with any Helm version, leaves the resources that another release uses. No resources are applied.',
 				needs: null,
 				more: taken.map(({address}) => `--object=${address}`),
 			})];
@@ -126,9 +129,9 @@ export const keep: Fix = {
 	plan(repair) {
 		const last = lastRevision(repair.history);
 		if (last === null || !isRead(last) || isElsewhere(last)) {
-			return unplanned(stop('not-repairable', 'Helm reads no record of this release that an uninstall would go by.'));
+			return unplanned(stop('not-repairable', 'This release has no valid record that Helm could use for an uninstall.'));
 		}
 
-		return repair.choice.objects.length === 0 ? unplanned(stop('name-one', 'Name the objects to keep: --object ADDRESS.')) : planKeep(repair, last);
+		return repair.choice.objects.length === 0 ? unplanned(stop('name-one', 'Specify the resources to keep with --object ADDRESS.')) : planKeep(repair, last);
 	},
 };

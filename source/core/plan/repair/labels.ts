@@ -13,13 +13,13 @@ import {statusTruth, type Truth} from './truth.ts';
 import type {Fix, RepairChoice} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
-/** A label that is not what the body says, and which of the two is right. */
+/** A label that disagrees with the record's payload, and which of the two is correct. */
 type Odd = {readonly field: 'name' | 'status' | 'version'; readonly body: string; readonly label: string | null; readonly truth: Truth};
 
 const mismatchOf = (revision: Revision, field: Odd['field'], body: string, label: string | null): Mismatch => revision.mismatches.find(found => found.field === field) ?? {field, body, label, object: null};
 
-/** Name and version stand in the object's name too: where that agrees with the body, two say the same. */
-const byName = ({label}: Mismatch): Truth => ({side: 'body', why: [label === null ? 'the label is missing, and the body says it' : 'the object\'s own name agrees with the body']});
+/** The Secret or ConfigMap name also contains the release name and version, so it can confirm the payload. */
+const byName = ({label}: Mismatch): Truth => ({side: 'body', why: [label === null ? 'the label is missing, but the payload has a value' : 'the record name matches the payload']});
 
 const oddOf = (facts: Facts, revision: Revision): readonly Odd[] => {
 	const release = revision.record.decoded?.release ?? null;
@@ -44,7 +44,7 @@ const oddOf = (facts: Facts, revision: Revision): readonly Odd[] => {
 	});
 };
 
-/** Without the label `owner=helm` no query of Helm finds a record. */
+/** Helm's queries do not find a record without the `owner=helm` label. */
 const lacksOwner = (revision: Revision): boolean => isRead(revision) && !isElsewhere(revision) && revision.record.object.labels['owner'] !== 'helm';
 
 type OddRecord = {readonly revision: Revision; readonly odd: readonly Odd[]};
@@ -60,7 +60,8 @@ const patchOf = ({revision, odd}: OddRecord, choice: RepairChoice): RecordPatch 
 	return recordPatch(revision, [
 		...odd.flatMap(one => {
 			const {field, body, label} = one;
-			// A version or a name in the body decides what Helm takes the record for, so only a status is ever taken from a label
+			// The payload's name and version identify the record to Helm, so only the status is ever copied from a
+			// label.
 			return field === 'status' && sideOf(one, choice) === 'label'
 				? changed('info.status', body, label)
 				: changed(`${labelPrefix}${field}`, label, body);
@@ -69,28 +70,28 @@ const patchOf = ({revision, odd}: OddRecord, choice: RepairChoice): RecordPatch 
 	]);
 };
 
-const saidOf = ({field, body, label}: Odd): string => `${field} ${body} in the body, ${label ?? 'none'} in the label`;
+const saidOf = ({field, body, label}: Odd): string => `${field} is ${body} in the payload but ${label ?? 'unset'} in the label`;
 
 const evidenceOf = ({revision, odd}: OddRecord): readonly string[] => [
 	...odd.map(one => `${recordWords(revision)}: ${saidOf(one)}${one.truth.why.length === 0 ? '' : `; ${joinAnd(one.truth.why)}`}`),
-	...lacksOwner(revision) ? [`${recordWords(revision)} has no label owner=helm: Helm does not see it`] : [],
+	...lacksOwner(revision) ? [`${recordWords(revision)} has no owner=helm label, so Helm does not see it`] : [],
 ];
 
 const undecided = ({revision, odd}: OddRecord, choice: Pick<RepairChoice, 'believe'>): readonly Stop[] => odd.filter(one => sideOf(one, choice) === null).map(one => stop(
 	'truth-unknown',
-	`Which is right is not known: ${saidOf(one)}.${one.truth.why.length === 0 ? '' : ` ${joinAnd(one.truth.why)}.`} Helm takes a lock and what it prints from the body, and what an upgrade starts from by the label. Say --believe body or --believe label.`,
+	`Cannot determine the correct value: ${saidOf(one)}.${one.truth.why.length === 0 ? '' : ` Evidence: ${joinAnd(one.truth.why)}.`} Helm uses the payload for locking and display, and the label to find the revision to upgrade from. Pass --believe body (the payload) or --believe label.`,
 	revision.record.object.name,
 ));
 
 const stepOf = (odd: OddRecord, choice: RepairChoice): PlanStep => {
 	const sides = new Set(odd.odd.filter(({field}) => field === 'status').map(one => sideOf(one, choice)));
 	return writeStep(patchOf(odd, choice), {
-		title: `bring label and body of ${recordWords(odd.revision)} together`,
-		effect: `both say what the ${sides.has('label') ? 'label' : 'body'} says; nothing live changes`,
+		title: `sync the labels and payload of ${recordWords(odd.revision)}`,
+		effect: `both get the value from the ${sides.has('label') ? 'label' : 'payload'}; live resources do not change`,
 	});
 };
 
-/** Brings labels and body of records together. */
+/** Makes the labels of release records match their payloads. */
 export const labels: Fix = {
 	code: 'labels',
 	offers(facts) {
@@ -99,17 +100,17 @@ export const labels: Fix = {
 			? []
 			: [offerOf(facts, {
 				fix: 'labels',
-				title: `Bring label and body together in ${joinAnd(found.map(({revision}) => recordWords(revision)))}`,
+				title: `Sync the labels and payload of ${joinAnd(found.map(({revision}) => recordWords(revision)))}`,
 				risk: 'medium',
 				evidence: found.flatMap(one => evidenceOf(one)),
-				effect: 'Label and body say the same, so that Helm finds what it reads. Nothing live changes.',
-				needs: found.some(one => undecided(one, {believe: null}).length > 0) ? 'your word which side is right: --believe body or --believe label' : null,
+				effect: 'Labels and payload match again, so Helm finds the right records. Live resources do not change.',
+				needs: found.some(one => undecided(one, {believe: null}).length > 0) ? 'your choice of which value is correct: --believe body or --believe label' : null,
 			})];
 	},
 	plan({facts, choice}) {
 		const found = oddRecords(facts).filter(({revision}) => choice.record === null || choice.record === revision.record.object.name || choice.record === String(revision.revision));
 		if (found.length === 0) {
-			return unplanned(stop('nothing-to-repair', `Labels and body agree in ${choice.record === null ? 'every record that Helm reads' : `what --record ${choice.record} names`}. A record that is not where its body says is no matter of labels: see --fix aside.`));
+			return unplanned(stop('nothing-to-repair', `Labels and payload already match in ${choice.record === null ? 'every record that Helm reads' : `records matching --record ${choice.record}`}. For a moved or copied record, use --fix aside.`));
 		}
 
 		const one = found.length === 1 ? found[0]! : null;
@@ -118,7 +119,7 @@ export const labels: Fix = {
 			writes: found.map(odd => stepOf(odd, choice)),
 			stops: found.flatMap(odd => undecided(odd, choice)),
 			notes: found.flatMap(odd => evidenceOf(odd)),
-			check: 'check that labels and body agree',
+			check: 'check that labels and payload match',
 		};
 	},
 };

@@ -12,15 +12,15 @@ import {offerOf} from './offer.ts';
 import type {Fix} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
-/** Revisions that Helm itself keeps by default, both majors. */
+/** The default `--history-max` of Helm 3 and 4. */
 const byDefault = 10;
 
-/** So many that completed always stay: somewhere to go back to. */
+/** Completed revisions that are always kept as rollback targets. */
 const completedKept = 3;
 
 type Spared = {readonly revision: Revision; readonly why: string};
 
-/** What never goes, whatever the limit, and why. */
+/** Returns the revisions that are kept regardless of the limit, each with a reason. */
 const sparedOf = (facts: Facts): readonly Spared[] => {
 	const {history, apis} = facts;
 	const last = lastRevision(history);
@@ -29,18 +29,18 @@ const sparedOf = (facts: Facts): readonly Spared[] => {
 	const completed = new Set(readByHelm(history).filter(revision => revision.completed === true).slice(0, completedKept));
 	return readByHelm(history).flatMap((revision): readonly Spared[] => {
 		const reasons = [
-			...revision === last ? ['it is the newest'] : [],
+			...revision === last ? ['it is the latest'] : [],
 			...revision === deployedRevision(history) || saysDeployed(revision) ? ['it is deployed'] : [],
-			...revision.revision === target ? ['a rollback would go to it'] : [],
-			...revision.revision === pendingTo && last?.status === 'pending-rollback' ? ['the pending rollback goes to it'] : [],
-			...completed.has(revision) ? [`it is one of the ${completedKept} newest that completed`] : [],
-			...isElsewhere(revision) ? ['it is not where its body says'] : [],
+			...revision.revision === target ? ['it is the recommended rollback target'] : [],
+			...revision.revision === pendingTo && last?.status === 'pending-rollback' ? ['it is the target of the pending rollback'] : [],
+			...completed.has(revision) ? [`it is one of the last ${completedKept} successful revisions`] : [],
+			...isElsewhere(revision) ? ['its record was moved or copied'] : [],
 		];
 		return reasons.length === 0 ? [] : [{revision, why: reasons[0]!}];
 	});
 };
 
-/** Helm counts and deletes what it reads, by the body's number (`removeLeastRecent` of `pkg/storage`); so do we. */
+/** Like Helm's `removeLeastRecent`, considers only decodable records, ordered by the revision number in the payload. */
 const goingOf = (facts: Facts, limit: number): readonly Revision[] => {
 	const spared = new Set(sparedOf(facts).map(({revision}) => revision));
 	return readByHelm(facts.history).slice(limit).filter(revision => !spared.has(revision)).toReversed();
@@ -48,7 +48,6 @@ const goingOf = (facts: Facts, limit: number): readonly Revision[] => {
 
 const numbers = (revisions: readonly Revision[]): string => listNumbers(revisions.flatMap(({revision}) => revision === null ? [] : [revision]));
 
-/** Takes old revisions away. */
 export const prune: Fix = {
 	code: 'prune',
 	offers(facts) {
@@ -57,30 +56,30 @@ export const prune: Fix = {
 			? []
 			: [offerOf(facts, {
 				fix: 'prune',
-				title: `Take ${counted(going.length, 'old revision')} away`,
+				title: `Delete ${counted(going.length, 'old revision')}`,
 				risk: 'low',
-				evidence: [`${readByHelm(facts.history).length} revisions are kept; Helm keeps ${byDefault} unless it is told otherwise`],
-				effect: `Revisions ${numbers(going)} are saved and taken away; nothing can be rolled back to them any more. Nothing live changes.`,
+				evidence: [`${readByHelm(facts.history).length} revisions are stored; Helm keeps ${byDefault} by default`],
+				effect: `Revisions ${numbers(going)} are backed up and deleted, so you can no longer roll back to them. Live resources do not change.`,
 				needs: null,
 				more: [`--keep=${byDefault}`],
 			})];
 	},
 	plan({facts, choice}) {
 		if (choice.limit === null) {
-			return unplanned(stop('name-one', 'Say how many revisions stay: --keep N.'));
+			return unplanned(stop('name-one', 'Specify how many revisions to keep with --keep N.'));
 		}
 
 		const going = goingOf(facts, choice.limit);
 		const beyond = new Set(readByHelm(facts.history).slice(choice.limit));
 		const spared = sparedOf(facts).filter(({revision}) => beyond.has(revision));
 		return going.length === 0
-			? unplanned(stop('nothing-to-repair', `There are ${counted(readByHelm(facts.history).length, 'revision')}, and none can go with a limit of ${choice.limit}.${spared.length === 0 ? '' : ` Always kept: ${spared.map(({revision, why}) => `${revision.revision} (${why})`).join(', ')}.`}`))
+			? unplanned(stop('nothing-to-repair', `The release has ${counted(readByHelm(facts.history).length, 'revision')}, and none can be pruned with a limit of ${choice.limit}.${spared.length === 0 ? '' : ` Always kept: ${spared.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`}`))
 			: {
 				from: facts.history.believed.last,
-				writes: going.map(revision => writeStep(removalPatch(revision), {title: `take ${recordWords(revision)} away`, effect: `${revision.status ?? 'no status'}: nothing can be rolled back to it any more; nothing live changes`})),
+				writes: going.map(revision => writeStep(removalPatch(revision), {title: `delete ${recordWords(revision)}`, effect: `you can no longer roll back to this revision (${revision.status ?? 'no status'}); live resources do not change`})),
 				stops: [],
-				notes: spared.map(({revision, why}) => `Revision ${revision.revision} stays: ${why}.`),
-				check: `check that ${numbers(going)} ${going.length === 1 ? 'is' : 'are'} gone`,
+				notes: spared.map(({revision, why}) => `Revision ${revision.revision} is kept: ${why}.`),
+				check: `check that ${going.length === 1 ? 'revision' : 'revisions'} ${numbers(going)} ${going.length === 1 ? 'is' : 'are'} deleted`,
 			};
 	},
 };

@@ -7,21 +7,20 @@ import {tooLarge} from '../writes/too-large.ts';
 import {fixBy} from './fixes.ts';
 import type {RepairFacts} from './types.ts';
 
-/** The plan of a repair of a release's records. */
 export type RepairPlan = Plan & {readonly action: 'repair'};
 
 /**
-Makes the plan of a repair from facts alone: every write is in it, field by field.
-
-A lock whose client may live stops every repair, since that client writes over what we write; where there was a lock, the records are watched afterwards. The verdict is `stop` while one reason stands that is not acknowledged.
-*/
+ * Builds a repair plan that lists every field to be written.
+ * A lock whose Helm client may still be running blocks every repair, because that client would overwrite it. If the
+ * release is locked, the plan ends by watching the records for late writes.
+ */
 export const repairPlan = (repair: RepairFacts): RepairPlan => {
 	const {facts, history, choice} = repair;
 	const {from, writes, stops, notes, check} = fixBy(choice.fix).plan(repair);
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
 	return planOfWrites('repair', repair, {
 		from,
-		steps: writes.length === 0 ? [] : [backupOfAll(history), ...writes, checkStep(check, 'the writes are done'), ...isLocked ? [watchStep] : []],
+		steps: writes.length === 0 ? [] : [backupOfAll(history), ...writes, checkStep(check, 'all writes have completed'), ...isLocked ? [watchStep] : []],
 		stops: [
 			...writes.length === 0 ? [] : [...lockNotStale(facts), ...ownedElsewhere(facts)],
 			...stops,

@@ -8,43 +8,42 @@ import type {PlanStep} from '../types.ts';
 import type {FixCode} from '../../command/fix-codes.ts';
 import type {SeenController} from './finalizer/controller.ts';
 
-/** Which repair is wanted, and what it needs to know; null and empty for what was not said. */
+/** The requested repair and its options. Unspecified options are null or empty. */
 export type RepairChoice = {
 	readonly fix: FixCode;
-	/** A record by its revision or by its object's name: the one to set aside, to keep deployed, or to map. */
+	/** The record to delete, keep deployed or migrate, as a revision number or a Secret or ConfigMap name. */
 	readonly record: string | null;
-	/** Which side of a record is right where they disagree. */
+	/** Whether to trust the label or the payload (`body`) when they disagree. */
 	readonly believe: 'label' | 'body' | null;
-	/** Whether a manifest is mapped in the record that holds it, instead of in a new revision. */
+	/** Migrate API versions in the existing record instead of creating a revision. */
 	readonly inPlace: boolean;
-	/** How many revisions stay when old ones go. */
+	/** The number of revisions to keep when pruning. */
 	readonly limit: number | null;
-	/** Objects by address. */
+	/** Addresses of the resources to repair. */
 	readonly objects: readonly string[];
-	/** A finalizer by its name. */
 	readonly finalizer: string | null;
 };
 
-/** Everything that the plan of a repair is made from, frozen. */
+/** The inputs to a repair plan. */
 export type RepairFacts = WriteSetting & {
-	/** What the release is judged by, its live objects included. */
+	/** The facts collected for diagnosis, including live resources. */
 	readonly facts: Facts;
 	readonly choice: RepairChoice;
-	/** The namespaces in which the records of this name are that a copied record comes from; null where nobody looked. */
+	/** Namespaces in which the original of a copied record was found. Null if not checked. */
 	readonly originals: readonly string[] | null;
-	/** What the API server serves now; null where it was not asked, as only the mapping of versions needs it. */
+	/** API discovery results. Null if not loaded, since only API migration needs them. */
 	readonly served: ServedNow | null;
-	/** Live objects that the repair is about, as they are now; none where it is about records alone. */
+	/** The live resources to repair. Empty if the repair changes only release records. */
 	readonly live: readonly FoundObject[];
-	/** What of them could not be read, one sentence each. */
+	/** Errors from reading those resources, one sentence each. */
 	readonly unread: readonly string[];
-	/** Workloads that look like the controller of a finalizer; null where nobody looked. */
+	/** Workloads that appear to handle the finalizer. Null if not checked. */
 	readonly controller: SeenController | null;
-	/** Rights that the writes take and the person lacks. */
+	/** Blockers for RBAC permissions that the user lacks. */
 	readonly denied: readonly Stop[];
 };
 
-/** A live object at its address. `logs`: whether there is a log of its pods to save; null for what has none by its kind. */
+/** A live resource to repair. `logs` says whether it has pod logs to save, and is null for kinds without logs. */
 export type FoundObject = {
 	readonly address: string;
 	readonly name: ObjectName;
@@ -52,36 +51,36 @@ export type FoundObject = {
 	readonly logs: 'there' | 'none' | 'unreadable' | null;
 };
 
-/** What a fix does: its writes in their order, what speaks against them, and what else to know. */
+/** The ordered writes, blockers and notes of one fix. */
 export type PlannedRepair = {
-	/** The revision that it is about; null for none, or for several. */
+	/** The affected revision, or null unless there is exactly one. */
 	readonly from: number | null;
 	readonly writes: readonly PlanStep[];
 	readonly stops: readonly Stop[];
 	readonly notes: readonly string[];
-	/** What is checked at the end: `check that …`. */
+	/** The title of the final verification step, starting with `check that`. */
 	readonly check: string;
 };
 
-/** Something that can be repaired in a release, before anybody asked for it. */
+/** A repair that applies to a release and is suggested to the user. */
 export type RepairOffer = {
 	readonly fix: FixCode;
 	readonly title: string;
 	readonly risk: Risk;
-	/** What was seen, one sentence each. */
+	/** One sentence per observation. */
 	readonly evidence: readonly string[];
 	readonly effect: string;
-	/** Our own command as an argument list; null where something is missing, which `needs` says. */
+	/** The helm-triage command as an argument list. Null if it requires the input described in `needs`. */
 	readonly command: readonly string[] | null;
 	readonly needs: string | null;
-	/** Flags beside `--fix` that say which. */
+	/** Flags to pass in addition to `--fix`. */
 	readonly more: readonly string[];
 };
 
 /** One kind of repair. */
 export type Fix = {
 	readonly code: FixCode;
-	/** What it could repair in this release; empty where there is nothing of its kind. */
+	/** Returns this fix's suggestions for a release. Empty if it does not apply. */
 	readonly offers: (facts: Facts) => readonly RepairOffer[];
 	readonly plan: (facts: RepairFacts) => PlannedRepair;
 };

@@ -9,17 +9,17 @@ import {builtNext} from './built-next.ts';
 import {mapInNewRevision} from './new-revision.ts';
 import {mapInPlace} from './in-place.ts';
 
-/** The records that the next writes build and that name a kind which is gone. */
+/** Considers only revisions that Helm's next operation has to load. */
 const blockedRecords = (facts: Facts): readonly number[] => [...new Set(builtNext(facts.history).flatMap(({revision}) => revision ?? []))]
 	.filter(revision => goneApis(facts, revision).length > 0);
 
-/** Whether these are mapped by writing the deployed revision once more: it alone is in the way, and it is the newest. */
+/** A new revision is enough if only the deployed revision is affected and it is also the latest. */
 export const isMappedAnew = ({history}: Pick<Facts, 'history'>, records: readonly number[]): boolean => {
 	const base = deployedRevision(history)?.revision ?? null;
 	return base !== null && records.length === 1 && records[0] === base && base === history.believed.last;
 };
 
-/** Maps kinds in stored manifests that the API server serves no more. */
+/** Migrates stored manifests off API versions that the cluster no longer serves. */
 export const apis: Fix = {
 	code: 'apis',
 	offers(facts) {
@@ -30,19 +30,19 @@ export const apis: Fix = {
 			? []
 			: [offerOf(facts, {
 				fix: 'apis',
-				title: `Map what revision ${listNumbers(records)} ${records.length === 1 ? 'stores' : 'store'} to the versions that are served`,
+				title: `Migrate ${records.length === 1 ? 'revision' : 'revisions'} ${listNumbers(records)} to supported API versions`,
 				risk: 'medium',
-				evidence: [...new Set(records.flatMap(revision => goneApis(facts, revision)))].map(({kind, apiVersion, successor, revisions}) => `${kind} of ${apiVersion} is served no more; ${successor === null ? 'nothing takes its place' : `${successor.apiVersion} takes its place`}; stored in ${joinAnd(revisions.map(String))}`),
+				evidence: [...new Set(records.flatMap(revision => goneApis(facts, revision)))].map(({kind, apiVersion, successor, revisions}) => `The cluster no longer serves ${apiVersion} ${kind}; ${successor === null ? 'it has no replacement' : `${successor.apiVersion} replaces it`}; used in ${revisions.length === 1 ? 'revision' : 'revisions'} ${joinAnd(revisions.map(String))}`),
 				effect: isNew
-					? `Revision ${base} is written once more as ${(base ?? 0) + 1}, mapped, and called superseded; with --in-place it is rewritten where it is. Nothing is applied.`
-					: 'The records are rewritten where they are, hooks too. Nothing is applied.',
+					? `Revision ${base} is superseded by a migrated copy, revision ${(base ?? 0) + 1}; with --in-place it is edited instead. No resources are applied.`
+					: 'The release records are edited in place, including hooks. No resources are applied.',
 				needs: null,
 				more: isNew ? [] : ['--in-place'],
 			})];
 	},
 	plan(repair) {
 		if (repair.served === null) {
-			return unplanned(stop('discovery-failed', 'What the API server serves is not known, so that nothing can be said of what is stored.'));
+			return unplanned(stop('discovery-failed', 'API discovery failed, so the stored API versions cannot be checked.'));
 		}
 
 		return repair.choice.inPlace ? mapInPlace(repair) : mapInNewRevision(repair);

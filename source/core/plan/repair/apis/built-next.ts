@@ -2,7 +2,10 @@ import {deployedRevision, lastRevision} from '../../../ledger/believed.ts';
 import type {History, Revision} from '../../../ledger/types.ts';
 import {rollbackTarget} from '../../../runbook/rollback-target.ts';
 
-/** The records that Helm's next writes build: the newest, the deployed one, and where a pending rollback goes; each once. */
+/**
+ * Returns the distinct revisions whose manifests Helm's next operation loads: the latest, the deployed one and the
+ * target of a pending rollback.
+ */
 export const builtNext = (history: History): readonly Revision[] => {
 	const last = lastRevision(history);
 	const target = last?.status === 'pending-rollback' ? rollbackTarget(last) : null;

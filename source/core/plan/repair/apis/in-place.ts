@@ -11,22 +11,22 @@ import {builtNext} from './built-next.ts';
 import {mapRecord, type MappedRecord} from './map-record.ts';
 import {mappingNotes, mappingStops} from './stops.ts';
 
-/** The records that the next writes build, or the one that is named. */
+/** Returns the revision given with `--record`, or those that Helm's next operation loads. */
 const meant = ({history, choice}: RepairFacts): readonly Revision[] => choice.record === null
 	? builtNext(history)
 	: recordsNamed(history, choice.record).filter(revision => isRead(revision) && !isElsewhere(revision));
 
 const stepOf = ({revision, changes}: MappedRecord): PlanStep => writeStep(
 	recordPatch(revision, changes),
-	{title: `map the stored versions in ${recordWords(revision)}`, effect: 'Helm can build what it stores; nothing is applied and nothing live changes'},
+	{title: `migrate the API versions in ${recordWords(revision)}`, effect: 'Helm can load the stored manifest again; live resources do not change'},
 );
 
-/** Maps records where they are: status, number and text stay. */
+/** Keeps each record's status, revision number and description. */
 export const mapInPlace = (repair: RepairFacts): PlannedRepair => {
 	const {served, choice} = repair;
 	const mapped = served === null ? [] : meant(repair).map(revision => mapRecord(revision, served)).filter(record => record !== null).filter(({moves, unsure}) => moves.length > 0 || unsure !== null);
 	if (mapped.length === 0) {
-		return unplanned(stop('nothing-to-repair', `Everything that ${choice.record === null ? 'the newest and the deployed revision store' : `record ${choice.record} stores`} is served.`));
+		return unplanned(stop('nothing-to-repair', `The cluster serves all API versions used in ${choice.record === null ? 'the latest and deployed revisions' : `record ${choice.record}`}.`));
 	}
 
 	const writes = mapped.filter(({unsure}) => unsure === null);
@@ -35,6 +35,6 @@ export const mapInPlace = (repair: RepairFacts): PlannedRepair => {
 		writes: writes.map(record => stepOf(record)),
 		stops: mapped.flatMap(record => mappingStops(record)),
 		notes: mapped.flatMap(record => mappingNotes(record)),
-		check: `check that ${joinAnd(mapped.map(({revision}) => recordWords(revision)))} ${mapped.length === 1 ? 'stores' : 'store'} what is served`,
+		check: `check that ${joinAnd(mapped.map(({revision}) => recordWords(revision)))} ${mapped.length === 1 ? 'uses' : 'use'} only supported API versions`,
 	};
 };

@@ -4,17 +4,17 @@ import type {JsonValue} from '../../../record/types.ts';
 import type {Revision} from '../../../ledger/types.ts';
 import type {PlannedChange} from '../../types.ts';
 
-/** What mapping the manifest and the hooks of one record comes to. */
+/** The result of migrating the API versions in one record's manifest and hooks. */
 export type MappedRecord = {
 	readonly revision: Revision;
-	/** None where everything that it stores is served. */
+	/** Empty if the cluster serves every stored API version. */
 	readonly changes: readonly PlannedChange[];
 	readonly moves: readonly Move[];
-	/** Where a text cannot be changed alone: `line 12 of the manifest`; null where all can. */
+	/** The location of YAML that cannot be edited safely, such as `line 12 of the manifest`. Null if there is none. */
 	readonly unsure: string | null;
 };
 
-/** The hooks of a record as its JSON has them, each at its index, what is no hook too. */
+/** Keeps malformed entries so that indexes match the stored JSON. */
 const hooksIn = (json: string): readonly JsonValue[] => {
 	const release = JSON.parse(json) as JsonValue;
 	const hooks = isMapping(release) ? release['hooks'] ?? null : null;
@@ -25,7 +25,7 @@ const hookTexts = (json: string): ReadonlyArray<{readonly path: string; readonly
 	? [{path: `hooks.${index}.manifest`, text: hook['manifest'], name: `hook ${typeof hook['name'] === 'string' ? hook['name'] : index}`}]
 	: []);
 
-/** Maps the manifest and every hook of a record to what is served; null for a record that cannot be read. */
+/** Migrates the manifest and hooks to served API versions. Returns null if the record cannot be decoded. */
 export const mapRecord = (revision: Revision, served: ServedNow): MappedRecord | null => {
 	const release = revision.record.decoded?.release ?? null;
 	if (release === null) {

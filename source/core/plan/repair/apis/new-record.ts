@@ -7,14 +7,15 @@ import {changesIn} from '../../writes/record-patch.ts';
 
 export type NewRecord =
 	| {readonly ok: true; readonly record: StoredRecord}
-	/** What the payload would come to, more than an API server stores. */
+	/** The payload would be `bytes` long, which exceeds the API server's size limit. */
 	| {readonly ok: false; readonly bytes: number};
 
 /**
-The record of a new revision, made from another one by the changes that a plan names.
-
-`now` is in milliseconds since the epoch. Helm's own labels are all there, with the times that Helm writes as Unix seconds; the type is that of Helm's Secrets. Helm shows `last_deployed` as the time of a revision, so it is the time of the writing. Unknown keys, number lexemes and the other times of the source stay as they are.
-*/
+ * Builds the record of a new revision by patching a copy of an existing one. `now` is in milliseconds since the epoch.
+ * The record gets Helm's Secret type and standard labels, with timestamps in Unix seconds. `last_deployed` is set to
+ * `now` because Helm displays it as the revision's time. Unknown keys, number formatting and other timestamps are
+ * preserved.
+ */
 export const newRecord = ({object, decoded}: LedgerRecord, patch: RecordPatch, now: number): NewRecord => {
 	const {body, labels} = changesIn(patch);
 	const seconds = String(Math.floor(now / 1000));

@@ -13,10 +13,10 @@ import {mapRecord, type MappedRecord} from './map-record.ts';
 import {newRecord} from './new-record.ts';
 import {mappingNotes, mappingStops} from './stops.ts';
 
-/** Begins like the text of helm-mapkubeapis, by which every reader knows such a revision. */
+/** Uses the same prefix as helm-mapkubeapis so that the revision is recognized as an API migration. */
 const description = (source: Revision): string => `Kubernetes deprecated API upgrade by helm-triage, of revision ${source.revision}`;
 
-/** The write of the new revision: what it has otherwise than its source. */
+/** The patch lists only the differences from the source revision. */
 const creation = ({revision: source, changes}: MappedRecord, number: number): RecordPatch => {
 	const {object, decoded} = source.record;
 	return {
@@ -36,9 +36,9 @@ const creation = ({revision: source, changes}: MappedRecord, number: number): Re
 
 const inTheWayOf = ({history}: RepairFacts, {object}: RecordPatch): readonly Stop[] => history.revisions
 	.filter(({record}) => recordAddress(record.object) === object)
-	.map(({record}) => stop('not-repairable', `The number of the new revision is taken by ${record.object.name}, which Helm cannot read: set that aside first (--fix aside).`, record.object.name));
+	.map(({record}) => stop('not-repairable', `The next revision number is used by ${record.object.name}, which Helm cannot read. Back it up and delete it first with --fix aside.`, record.object.name));
 
-/** A record of the largest size that the times of another moment could give it. */
+/** Estimates the record's size using a placeholder timestamp. */
 const sizeStops = ({revision}: MappedRecord, patch: RecordPatch): readonly Stop[] => {
 	const made = newRecord(revision.record, patch, 0);
 	return made.ok ? [] : [tooLargeStop(recordNameIn(patch), made.bytes)];
@@ -46,21 +46,24 @@ const sizeStops = ({revision}: MappedRecord, patch: RecordPatch): readonly Stop[
 
 const supersede = (old: Revision, number: number): PlanStep => writeStep(
 	statusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null),
-	{title: `mark ${recordWords(old)} superseded, in body and label`, effect: `Helm takes record ${number} alone for deployed; nothing live changes`},
+	{title: `mark ${recordWords(old)} superseded (payload and label)`, effect: `revision ${number} becomes the only deployed revision; live resources do not change`},
 );
 
-/** Writes the deployed revision once more as a new one, mapped, and calls the old one superseded. Deployed comes first and superseded after it, so that there is never none that is deployed. */
+/**
+ * Creates a migrated copy of the deployed revision, then marks the original superseded. This order ensures that a
+ * deployed revision always exists.
+ */
 export const mapInNewRevision = (repair: RepairFacts): PlannedRepair => {
 	const {facts, history, served} = repair;
 	const source = deployedRevision(history);
 	const last = lastRevision(history)?.revision ?? null;
 	if (source === null || last === null || served === null) {
-		return unplanned(stop('not-repairable', 'No revision is deployed that a new one could be made from. Map it where it is: --in-place.'));
+		return unplanned(stop('not-repairable', 'There is no deployed revision to copy. Use --in-place to migrate the existing records.'));
 	}
 
 	const mapped = mapRecord(source, served);
 	if (mapped === null || (mapped.moves.length === 0 && mapped.unsure === null)) {
-		return unplanned(stop('nothing-to-repair', `Everything that the deployed revision ${source.revision} stores is served. Another one is mapped where it is: --in-place --record REVISION.`));
+		return unplanned(stop('nothing-to-repair', `The cluster serves all API versions used in deployed revision ${source.revision}. To migrate another revision, use --in-place --record REVISION.`));
 	}
 
 	const number = last + 1;
@@ -70,16 +73,16 @@ export const mapInNewRevision = (repair: RepairFacts): PlannedRepair => {
 		writes: mapped.unsure === null
 			? [
 				writeStep(patch, {
-					title: `write revision ${number}: what ${source.revision} stores, in the versions that are served`,
-					effect: `Helm builds its next upgrade from ${number}; nothing is applied and nothing live changes`,
-					precondition: 'no record has that number: the API server refuses it otherwise',
-					reverse: 'helm-triage undo takes it away, as long as nothing newer was written',
+					title: `create revision ${number} from revision ${source.revision} with supported API versions`,
+					effect: `the next upgrade starts from revision ${number}; live resources do not change`,
+					precondition: 'the revision number is unused; otherwise the API server rejects the write',
+					reverse: 'helm-triage undo deletes it unless the release has changed since',
 				}),
 				...deployedOf(facts).map(old => supersede(old, number)),
 			]
 			: [],
 		stops: [...inTheWayOf(repair, patch), ...mappingStops(mapped), ...sizeStops(mapped, patch)],
 		notes: mappingNotes(mapped),
-		check: `check that revision ${number} alone is deployed`,
+		check: `check that only revision ${number} is deployed`,
 	};
 };

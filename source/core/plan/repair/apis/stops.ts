@@ -11,27 +11,26 @@ const stopsOf = (move: Move, where: string): readonly Stop[] => {
 	const {object, apiVersion, kind, to, why} = move;
 	const named = `${where} ${object}`;
 	if (why === 'definition-gone') {
-		return [stop('no-successor', `${kind} of ${apiVersion} is served in no version: its definition is gone. Its document is taken out, and Helm forgets the object. Install the definition again instead if the object is still wanted, or acknowledge this.`, named)];
+		return [stop('no-successor', `The CRD for ${apiVersion} ${kind} no longer exists. The resource will be removed from the manifest, and Helm will stop tracking it. Reinstall the CRD if you still need the resource, or acknowledge this blocker.`, named)];
 	}
 
 	const converted = fieldsOf(move, true);
 	const lost = fieldsOf(move, false);
 	return [
-		...lost === '' ? [] : [stop('converted-by-hand', `From ${apiVersion} to ${to}: ${lost}. Nobody can convert that but who knows what is meant: upgrade to a chart that has the new version.`, named)],
-		...converted === '' ? [] : [stop('needs-conversion', `From ${apiVersion} to ${to}: ${converted}. The fields are written as ${to} says them; look at the difference.`, named)],
+		...lost === '' ? [] : [stop('converted-by-hand', `From ${apiVersion} to ${to}: ${lost}. This cannot be converted automatically. Upgrade to a chart that uses the new API version.`, named)],
+		...converted === '' ? [] : [stop('needs-conversion', `From ${apiVersion} to ${to}: ${converted}. The fields will be converted to the ${to} schema. Review the diff.`, named)],
 	];
 };
 
-/** What speaks against writing a mapped record: fields that have to be converted, kinds without a successor, and texts that cannot be changed alone. */
+/** Reports fields that need conversion, kinds without a replacement and YAML that cannot be edited safely. */
 export const mappingStops = ({revision, moves, unsure}: MappedRecord): readonly Stop[] => [
-	...unsure === null ? [] : [stop('not-repairable', `At ${unsure} a value stands behind an anchor or in a form that cannot be changed by itself.`, revision.record.object.name)],
+	...unsure === null ? [] : [stop('not-repairable', `The value at ${unsure} uses a YAML anchor or other syntax that cannot be edited safely.`, revision.record.object.name)],
 	...moves.flatMap(move => stopsOf(move, recordWords(revision))),
 ];
 
-/** What a mapping does, object by object. */
 export const mappingNotes = ({revision, moves}: MappedRecord): readonly string[] => moves.map(move => {
 	const {object, kind, apiVersion, to} = move;
 	return to === null
-		? `${recordWords(revision)}: ${object} of ${apiVersion} is taken out.`
-		: `${recordWords(revision)}: ${object} goes from ${apiVersion} to ${to}.${wasTakenAway(move) ? '' : ` Whether both have the same fields is for the definition of ${kind} to say.`}`;
+		? `${recordWords(revision)}: ${object} (${apiVersion}) is removed from the manifest.`
+		: `${recordWords(revision)}: ${object} is migrated from ${apiVersion} to ${to}.${wasTakenAway(move) ? '' : ` Check in the ${kind} CRD that both versions have the same fields.`}`;
 });

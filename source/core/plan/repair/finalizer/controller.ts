@@ -2,23 +2,23 @@ import {isApiObject, objectAt, textAt} from '../../../object/api-value.ts';
 import {isList, isMapping} from '../../../record/json-kinds.ts';
 import type {JsonValue} from '../../../record/types.ts';
 
-/** A workload that looks like the controller of a finalizer, and how many of its pods are ready. */
+/** A workload that appears to handle a finalizer, with its ready and desired pod counts. */
 export type Controller = {readonly workload: string; readonly ready: number; readonly wanted: number};
 
-/** What is known of a finalizer's controller. `unread` where not every workload of the cluster could be listed. */
+/** The result of searching for a finalizer's controller. It also records whether some workloads could not be listed. */
 export type SeenController = {readonly found: readonly Controller[]; readonly unread: boolean};
 
 const common: ReadonlySet<string> = new Set(['io', 'com', 'org', 'net', 'dev', 'test', 'k8s', 'kubernetes', 'finalizer', 'finalizers', 'controller', 'operator', 'manager', 'resources', 'example', 'apps', 'api', 'x', 'sigs', 'cloud', 'protection', 'cleanup', 'delete', 'in', 'use', 'v1']);
 
-/** The words by which a controller is known: those of its finalizer's domain and of the client that set it, without what all have. */
+/** Derives search keywords from the finalizer's domain and the field manager that set it, omitting generic words. */
 export const tokensOf = (finalizer: string, writer: string | null): readonly string[] => {
 	const domain = finalizer.split('/')[0]!;
 	const words = `${domain} ${writer === null || /^(?:kubectl|helm|Helm|kube-)/v.test(writer) ? '' : writer}`.toLowerCase().split(/[^\-0-9a-z]+/v);
-	// Of a domain without a word of its own the domain as a whole is one
+	// Include the full domain in case all of its parts are generic.
 	return [...new Set([...domain.includes('.') ? [domain.toLowerCase()] : [], ...words])].filter(word => word.length > 2 && !common.has(word));
 };
 
-/** An image without the host of its registry, which is that of many programs. */
+/** The registry host is shared by unrelated images and would cause false matches. */
 const withoutHost = (image: string): string => {
 	const [host = '', ...rest] = image.split('/');
 	return rest.length > 0 && (host.includes('.') || host.includes(':')) ? rest.join('/') : image;
@@ -31,8 +31,9 @@ const imagesOf = (spec: JsonValue): readonly string[] => isMapping(spec) && isLi
 const numberAt = (value: Readonly<Record<string, unknown>>, key: string): number => typeof value[key] === 'number' ? value[key] : 0;
 
 /**
-Whether a Deployment, StatefulSet or DaemonSet looks like the controller that these words name: by its name, its labels, its namespace or its images. Null where it does not.
-*/
+ * Matches the keywords against the name, namespace, labels and images of a Deployment, StatefulSet or DaemonSet.
+ * Returns null if none match.
+ */
 export const controllerIn = (live: JsonValue, tokens: readonly string[]): Controller | null => {
 	if (!isApiObject(live)) {
 		return null;

@@ -14,7 +14,7 @@ import {offerOf} from '../offer.ts';
 import type {Fix, FoundObject, RepairFacts} from '../types.ts';
 import {stop, unplanned} from '../words.ts';
 
-/** How the run of a Job ended; null while it runs, or has not begun. */
+/** Returns null if the Job has not finished. */
 const endOf = (live: JsonValue): 'succeeded' | 'failed' | null => {
 	if (!isApiObject(live)) {
 		return null;
@@ -23,24 +23,23 @@ const endOf = (live: JsonValue): 'succeeded' | 'failed' | null => {
 	return conditionWith(live, 'Complete', 'True') === null ? (conditionWith(live, 'Failed', 'True') === null ? null : 'failed') : 'succeeded';
 };
 
-/** Live Jobs of hooks carry the hook annotation and no name of a release, so what a release's hooks store says whose they are. */
+/** Hook Jobs have the hook annotation but no release name, so ownership has to be inferred from the stored hooks. */
 const isHook = (live: JsonValue): boolean => Object.hasOwn(liveObjectOf(live)?.annotations ?? {}, 'helm.sh/hook');
 
-/** What speaks against deleting one Job. */
 const against = (found: FoundObject, {history}: RepairFacts): readonly Stop[] => {
 	const {address, live, logs} = found;
 	const owner = marksOf(live);
 	const isOther = owner.release !== null && (owner.release !== history.release.name || (owner.namespace ?? history.release.namespace) !== history.release.namespace);
 	if (!isHook(live) || isOther) {
-		return [stop('not-repairable', isHook(live) ? `It carries the marks of release ${owner.namespace ?? ''}/${owner.release}.` : 'It carries no hook annotation: it was not made as a hook of Helm.', address)];
+		return [stop('not-repairable', isHook(live) ? `The Job belongs to release ${owner.namespace ?? ''}/${owner.release}.` : 'The Job has no helm.sh/hook annotation, so it is not a Helm hook.', address)];
 	}
 
 	if (endOf(live) === null) {
-		return [stop('job-running', 'It has not ended: deleting it would cut off what it does in the middle.', address)];
+		return [stop('job-running', 'The Job has not finished. Deleting it would interrupt its work.', address)];
 	}
 
 	return logs === 'unreadable'
-		? [stop('log-unread', 'Its log cannot be read, so that it cannot be saved before the Job and its pods go.', address)]
+		? [stop('log-unread', 'The logs cannot be read, so they cannot be saved before the Job and its pods are deleted.', address)]
 		: [];
 };
 
@@ -50,21 +49,21 @@ const stepOf = ({address, live, name}: FoundObject): readonly PlanStep[] => {
 		? []
 		: [writeStep(deletionOf(target, 'Background'), {
 			title: `delete ${address}, which ${endOf(live) ?? 'ended'}`,
-			effect: 'the Job and its pods go, after its log was saved; the next run of the hook makes it anew',
-			precondition: 'the Job has the uid and the resourceVersion of this plan: the API server refuses it otherwise',
-			reverse: 'none: the hook makes it again; its log and the Job as it was are in the backup',
+			effect: 'saves the logs, then deletes the Job and its pods; the next hook run recreates the Job',
+			precondition: 'the Job still has the planned UID and resourceVersion; otherwise the API server rejects the deletion',
+			reverse: 'none: the next hook run recreates the Job; the backup has a copy and its logs',
 		})];
 };
 
-/** Jobs that are meant: those named, else every one that ended. */
+/** Returns the Jobs given with `--object`, otherwise all finished hook Jobs. */
 const meant = ({live, choice}: RepairFacts): readonly FoundObject[] => live
 	.filter(found => leavingOf(found.live) === null && (choice.objects.length > 0 || (endOf(found.live) !== null && isHook(found.live))));
 
 const leftOver = ({health}: Facts): readonly string[] => health.known
-	? health.value.hooks.filter(({kind, outcome}) => kind === 'Job' && (outcome === 'succeeded' || outcome === 'failed')).map(({name, outcome}) => `Job ${name} of the newest revision's hooks is there, and ${outcome}`)
+	? health.value.hooks.filter(({kind, outcome}) => kind === 'Job' && (outcome === 'succeeded' || outcome === 'failed')).map(({name, outcome}) => `Hook Job ${name} of the latest revision ${outcome} and still exists`)
 	: [];
 
-/** Deletes the Jobs that hooks left behind, ended ones alone. */
+/** Deletes finished Jobs that hooks left behind. */
 export const hookJobs: Fix = {
 	code: 'hook-jobs',
 	offers(facts) {
@@ -73,10 +72,10 @@ export const hookJobs: Fix = {
 			? []
 			: [offerOf(facts, {
 				fix: 'hook-jobs',
-				title: 'Delete the Jobs that hooks left behind',
+				title: 'Delete leftover hook Jobs',
 				risk: 'medium',
 				evidence: left,
-				effect: 'Their logs are saved, and the ended Jobs are deleted with their pods. A hook without before-hook-creation among its delete policies runs again then.',
+				effect: 'Saves the logs, then deletes the finished Jobs and their pods. Hooks without the before-hook-creation delete policy can then run again.',
 				needs: null,
 			})];
 	},
@@ -84,7 +83,7 @@ export const hookJobs: Fix = {
 		const jobs = meant(repair);
 		const unknown = repair.unread.map(message => stop('object-unread', message));
 		if (jobs.length === 0) {
-			return unplanned(...unknown, ...unknown.length > 0 ? [] : [stop('nothing-to-repair', repair.choice.objects.length === 0 ? 'No Job of a hook of this release is there that has ended.' : `${joinAnd(repair.choice.objects)}: no such Job is there.`)]);
+			return unplanned(...unknown, ...unknown.length > 0 ? [] : [stop('nothing-to-repair', repair.choice.objects.length === 0 ? 'This release has no finished hook Jobs.' : `${joinAnd(repair.choice.objects)}: Job not found.`)]);
 		}
 
 		return {
@@ -92,10 +91,10 @@ export const hookJobs: Fix = {
 			writes: jobs.flatMap(job => stepOf(job)),
 			stops: [...unknown, ...jobs.flatMap(job => against(job, repair))],
 			notes: [
-				...jobs.filter(({logs}) => logs === 'none').map(({address}) => `${address} has no log any more.`),
-				...repair.facts.lock === null ? [] : ['How a hook ended tells how far the operation of the lock came: end the lock first, while it can be seen.'],
+				...jobs.filter(({logs}) => logs === 'none').map(({address}) => `${address} no longer has logs.`),
+				...repair.facts.lock === null ? [] : ['Hook results show how far the pending operation got. Unlock the release before deleting this evidence.'],
 			],
-			check: `check that ${joinAnd(jobs.map(({address}) => address))} ${jobs.length === 1 ? 'is' : 'are'} gone`,
+			check: `check that ${joinAnd(jobs.map(({address}) => address))} ${jobs.length === 1 ? 'is' : 'are'} deleted`,
 		};
 	},
 };

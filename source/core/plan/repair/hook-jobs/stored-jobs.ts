@@ -3,10 +3,10 @@ import type {History} from '../../../ledger/types.ts';
 import {addressOf, type ObjectName} from '../../../manifest/address.ts';
 import {splitManifest} from '../../../manifest/split.ts';
 
-/** Hook texts of a history that are read at most: each is looked at once, however many revisions have it. */
+/** A hook manifest shared by several revisions counts once. */
 const most = 500;
 
-/** The Jobs that the hooks of a release's readable revisions make, each once, by address. */
+/** Returns the hook Jobs defined in any readable revision, keyed by address. */
 export const storedJobs = (history: History): ReadonlyMap<string, ObjectName> => {
 	const namespace = history.release.namespace ?? '';
 	const texts = new Set(readByHelm(history).flatMap(({record}) => record.decoded?.release?.hooks.map(({manifest}) => manifest) ?? []));
