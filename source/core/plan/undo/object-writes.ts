@@ -17,7 +17,7 @@ const referenceOf = (entry: JsonValue): readonly ManagerReference[] => isMapping
 	? [{manager: entry['manager'], operation: entry['operation']}]
 	: [];
 
-/** The same fields the other way round; what was taken from others in `managedFields` is theirs again. */
+/** Swaps old and new values and restores the `managedFields` entries that the patch removed. */
 const reversed = (patch: ObjectPatch, saved: JsonValue, now: JsonValue): ObjectPatch => ({
 	...patch,
 	changes: patch.changes.map(({path, pointer, from, to}) => ({
@@ -32,23 +32,23 @@ const reversed = (patch: ObjectPatch, saved: JsonValue, now: JsonValue): ObjectP
 });
 
 const stepOf = (patch: ObjectPatch): PlanStep => writeStep(patch, {
-	title: `put ${patch.object} back as it was`,
-	effect: 'the fields that were written have their old values again; everything else stays',
-	precondition: 'the object is the same one, and those fields are as we left them: the API server refuses the write otherwise',
-	reverse: 'the way that was taken before, planned anew',
+	title: `restore ${patch.object}`,
+	effect: 'restores the old values of the changed fields; other fields do not change',
+	precondition: 'the resource has the same UID and those fields have not changed since; otherwise the API server rejects the write',
+	reverse: 'run the original action again',
 });
 
 const other = (object: string, message: string): UndoneWrite => ({standing: 'other', step: null, stop: {code: 'record-changed', message, object}});
 
 /**
-What became of a write to a live object since, and how it is put back: field by field, by the reverse patch. `saved` is the object as it was before, `now` as it is.
-
-What was deleted is not made anew: an object that is created from a file has no status, another uid, and whoever watches it takes it for a new one.
-*/
+ * Checks whether a patch is still in effect and plans its inverse. `saved` is the resource from the backup.
+ * Deleted resources are not recreated: a copy would have a new UID and no status, so controllers would treat it as a
+ * new resource.
+ */
 export const undoneObject = (patch: ObjectPatch, saved: JsonValue, now: Known<JsonValue>): UndoneWrite => {
 	const {object, operation} = patch;
 	if (!now.known) {
-		return {standing: 'other', step: null, stop: {code: 'may-not-read', message: now.why === 'forbidden' ? 'You may not read it, so nobody can say how it is now.' : 'It could not be read, so nobody can say how it is now.', object}};
+		return {standing: 'other', step: null, stop: {code: 'may-not-read', message: now.why === 'forbidden' ? 'You lack permission to read this resource, so its current state is unknown.' : 'The resource could not be read, so its current state is unknown.', object}};
 	}
 
 	const uid = liveObjectOf(now.value)?.uid ?? null;
@@ -57,12 +57,12 @@ export const undoneObject = (patch: ObjectPatch, saved: JsonValue, now: Known<Js
 	}
 
 	if (uid !== patch.target.uid) {
-		return other(object, uid === null ? 'It is gone: there is nothing to put back.' : 'It was deleted and made anew since: what we wrote is not in it.');
+		return other(object, uid === null ? 'The resource was deleted, so there is nothing to restore.' : 'The resource was deleted and recreated, so it no longer has the change to undo.');
 	}
 
 	const standing = standingIn(now.value, patch);
 	if (standing === 'other') {
-		return other(object, 'It is neither as we left it nor as it was before: somebody else has written it since.');
+		return other(object, 'Another client modified the resource after helm-triage changed it.');
 	}
 
 	return standing === 'as-written'

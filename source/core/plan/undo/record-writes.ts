@@ -15,7 +15,7 @@ const nowOf = ({history}: Facts, name: string): Revision | null => history.revis
 
 const sameLabels = (one: Readonly<Record<string, string>>, other: Readonly<Record<string, string>>): boolean => Object.keys({...one, ...other}).every(key => one[key] === other[key]);
 
-/** The revision that a plan made from another one: as we left it while everything but the times is as it was planned. */
+/** A record that helm-triage created counts as unmodified if everything but its timestamps matches the plan. */
 const standingOfMade = (facts: Facts, patch: RecordPatch): UndoneWrite['standing'] => {
 	const now = nowOf(facts, recordNameIn(patch));
 	if (now === null) {
@@ -38,10 +38,10 @@ const standingOfMade = (facts: Facts, patch: RecordPatch): UndoneWrite['standing
 };
 
 const unmade = (patch: RecordPatch): PlanStep => writeStep({...patch, operation: 'delete', changes: []}, {
-	title: `take ${recordNameIn(patch)} away again`,
-	effect: 'the revision that was written is gone; nothing live changes',
-	precondition: 'the record is as we left it: the API server refuses the write otherwise',
-	reverse: 'the way that was taken before, planned anew',
+	title: `delete ${recordNameIn(patch)}`,
+	effect: 'removes the revision that helm-triage created; live resources do not change',
+	precondition: 'the record is unchanged since helm-triage wrote it; otherwise the API server rejects the write',
+	reverse: 'run the original action again',
 });
 
 const standingOf = (facts: Facts, patch: RecordPatch, saved: StoredRecord): UndoneWrite['standing'] => {
@@ -53,7 +53,8 @@ const standingOf = (facts: Facts, patch: RecordPatch, saved: StoredRecord): Undo
 	const body = facts.bodies.get(saved.object.name);
 	const json = now?.record.decoded?.release?.json;
 	if (patch.operation === 'delete') {
-		// Made anew it has another uid; of one that cannot be read there is no body, before or after
+		// A recreated record has a new UID, so compare its content. For an undecodable record, both payloads are
+		// undefined.
 		return json === body && sameLabels(now!.record.object.labels, saved.object.labels) ? 'as-before' : 'other';
 	}
 
@@ -78,15 +79,15 @@ const reversed = ({object, operation, changes}: RecordPatch): RecordPatch => ({
 });
 
 const stepOf = (patch: RecordPatch): PlanStep => writeStep(reversed(patch), {
-	title: patch.operation === 'delete' ? `make ${recordNameIn(patch)} anew` : `put ${recordNameIn(patch)} back as it was`,
-	effect: patch.operation === 'delete' ? 'payload, labels and annotations as they were saved; uid and creation time are new' : 'payload and labels as they were saved, byte for byte',
-	precondition: patch.operation === 'delete' ? 'no record has that name: the API server refuses it otherwise' : 'the record is as we left it: the API server refuses the write otherwise',
-	reverse: 'the way that was taken before, planned anew',
+	title: patch.operation === 'delete' ? `recreate ${recordNameIn(patch)}` : `restore ${recordNameIn(patch)}`,
+	effect: patch.operation === 'delete' ? 'restores the payload, labels and annotations from the backup; the UID and creation time are new' : 'restores the exact payload and labels from the backup',
+	precondition: patch.operation === 'delete' ? 'no record with that name exists; otherwise the API server rejects the write' : 'the record is unchanged since helm-triage wrote it; otherwise the API server rejects the write',
+	reverse: 'run the original action again',
 });
 
-const changedSince = (name: string): Stop => ({code: 'record-changed', message: 'It is neither as we left it nor as it was before: somebody else has written it since.', object: name});
+const changedSince = (name: string): Stop => ({code: 'record-changed', message: 'Another client modified the release record after helm-triage changed it.', object: name});
 
-/** What became of a write to a record since, and how it is put back: the saved record is written, byte for byte. */
+/** Checks whether a write to a release record is still in effect and plans an exact restore from the backup. */
 export const undoneRecord = (facts: Facts, patch: RecordPatch): UndoneWrite => {
 	const name = recordNameIn(patch);
 	if (patch.operation === 'create' && patch.changes.some(({path}) => path === 'version')) {
@@ -96,7 +97,7 @@ export const undoneRecord = (facts: Facts, patch: RecordPatch): UndoneWrite => {
 
 	const saved = facts.backup.records.find(({object}) => object.name === name) ?? null;
 	if (saved === null) {
-		return {standing: 'other', step: null, stop: {code: 'nothing-to-undo', message: `The backup holds no record ${name}.`, object: name}};
+		return {standing: 'other', step: null, stop: {code: 'nothing-to-undo', message: `The backup does not contain release record ${name}.`, object: name}};
 	}
 
 	const standing = standingOf(facts, patch, saved);

@@ -10,47 +10,46 @@ import {undoneRecord} from './record-writes.ts';
 import type {Backup} from './saved-records.ts';
 import type {UndoneWrite} from './undone-write.ts';
 
-/** Everything that taking back our own writes is planned from, frozen. */
+/** The inputs to an undo plan. */
 export type UndoFacts = WriteSetting & {
 	readonly backup: Backup;
-	/** The JSON text of each saved record's body, by the object's name; missing where it cannot be decoded. */
+	/** The payload JSON of each backed-up record, keyed by name. Undecodable records are omitted. */
 	readonly bodies: ReadonlyMap<string, string>;
-	/** The live objects that were written, as they are now, by address; null for one that is not there. */
+	/** The current state of the changed resources, keyed by address. Null means that the resource does not exist. */
 	readonly live: ReadonlyMap<string, Known<JsonValue>>;
-	/** Rights that putting back takes and the person lacks. */
+	/** Blockers for RBAC permissions that the user lacks. */
 	readonly denied: readonly Stop[];
 };
 
-/** The plan that takes our own writes back. */
 export type UndoPlan = Plan & {readonly action: 'undo'};
 
 const writesOf = (facts: UndoFacts): readonly UndoneWrite[] => facts.backup.plan.writes.map(patch => patch.subject === 'record'
 	? undoneRecord(facts, patch)
 	: undoneObject(patch, facts.backup.objects.get(patch.object) ?? null, facts.live.get(patch.object) ?? {known: false, why: 'not-asked'}));
 
-/** In the opposite order, so that on the way back, too, there is never none that is deployed. */
+/** Writes are undone in reverse order so that a deployed revision always exists. */
 const stepsOf = (writes: readonly UndoneWrite[]): readonly PlanStep[] => writes.flatMap(({step}) => step === null ? [] : [step]).toReversed();
 
-/** Another cluster, or the same address with another cluster behind it. */
+/** Compares cluster UIDs when available, because a server address can be reused by a different cluster. */
 const elsewhere = ({backup: {plan}, cluster}: UndoFacts): readonly Stop[] => {
 	const isSame = plan.cluster.uid !== null && cluster.uid !== null ? plan.cluster.uid === cluster.uid : plan.cluster.server === cluster.server;
-	return isSame ? [] : [{code: 'other-cluster', message: `These records were saved from ${plan.cluster.context ?? plan.cluster.server ?? 'another cluster'}, and this is ${cluster.context ?? cluster.server ?? 'another one'}, a cluster of its own.`, object: null}];
+	return isSame ? [] : [{code: 'other-cluster', message: `This backup is from ${plan.cluster.context ?? plan.cluster.server ?? 'another cluster'}, but you are connected to a different cluster (${cluster.context ?? cluster.server ?? 'unnamed'}).`, object: null}];
 };
 
-/** Records that were not there when the backup was made, and that we did not write: whoever wrote them built on what we wrote. */
+/** Revisions that other clients created after the backup depend on the changes being undone. */
 const newer = ({backup: {records, plan}, history}: UndoFacts): readonly Stop[] => {
 	const made = plan.writes.flatMap(patch => patch.subject === 'record' && patch.operation === 'create' ? [recordNameIn(patch)] : []);
 	const known = new Set([...records.map(({object}) => object.name), ...made]);
 	return history.revisions.filter(({record}) => !known.has(record.object.name)).map(({revision, status, record}): Stop => ({
 		code: 'newer-revision',
-		message: `Revision ${revision ?? 'without a number'} (${status ?? 'no status'}) was written since: what it was built on cannot be taken back under it.`,
+		message: `Revision ${revision ?? 'without a number'} (${status ?? 'no status'}) was created after the backup and depends on these changes, so they cannot be undone.`,
 		object: record.object.name,
 	}));
 };
 
 const nothing = ({backup: {plan}}: UndoFacts, writes: readonly UndoneWrite[]): readonly Stop[] => {
 	if (plan.writes.length === 0) {
-		return [{code: 'nothing-to-undo', message: `That was a ${plan.action}, which Helm ran: nothing takes back what Helm applied. Go on by an upgrade or a rollback.`, object: null}];
+		return [{code: 'nothing-to-undo', message: `Helm ran this ${plan.action}, and changes applied by Helm cannot be undone. Run an upgrade or a rollback instead.`, object: null}];
 	}
 
 	if (!writes.every(({standing}) => standing === 'as-before' || standing === 'gone')) {
@@ -58,32 +57,32 @@ const nothing = ({backup: {plan}}: UndoFacts, writes: readonly UndoneWrite[]): r
 	}
 
 	const isDeletion = writes.some(({standing}) => standing === 'gone');
-	const what = plan.writes.every(({subject}) => subject === 'record') ? 'record' : 'object';
-	return [{code: 'nothing-to-undo', message: isDeletion ? 'What was deleted is not made anew: it would be another object, without its status. The file in the backup says how it was.' : `Every ${what} is as it was saved.`, object: null}];
+	const what = plan.writes.every(({subject}) => subject === 'record') ? 'release record' : 'resource';
+	return [{code: 'nothing-to-undo', message: isDeletion ? 'Deleted resources are not recreated, because they would have a new UID and no status. The backup has a copy of each.' : `Every ${what} already matches the backup.`, object: null}];
 };
 
 const framed = ({history, backup}: UndoFacts, writes: readonly PlanStep[]): readonly PlanStep[] => [
 	backupStep(
-		`back up the records of ${backup.plan.release.name} as they are now`,
-		history.revisions.length === 0 ? 'writes the plan to a file; there are no records now' : undefined,
+		`back up the current release records of ${backup.plan.release.name}`,
+		history.revisions.length === 0 ? 'saves the plan to a file; there are no release records to save' : undefined,
 	),
 	...writes,
-	checkStep(`check that the ${writes.every(({patch}) => patch?.subject !== 'object') ? 'records' : 'objects'} are as they were saved`, 'the writes are done'),
+	checkStep(`check that the ${writes.every(({patch}) => patch?.subject !== 'object') ? 'release records' : 'resources'} match the backup`, 'all writes have completed'),
 ];
 
-const left = ({backup: {plan}}: UndoFacts, writes: readonly UndoneWrite[]): readonly string[] => plan.writes.filter((_, index) => writes[index]!.standing === 'gone').map(({object}) => `${object} was deleted and is not made anew; the file in the backup says how it was.`);
+const left = ({backup: {plan}}: UndoFacts, writes: readonly UndoneWrite[]): readonly string[] => plan.writes.filter((_, index) => writes[index]!.standing === 'gone').map(({object}) => `${object} was deleted and will not be recreated. The backup has a copy.`);
 
-/** Records of an uninstall come back alone. */
 const withoutObjects = ({backup: {plan}}: UndoFacts): readonly string[] => plan.action === 'uninstall' && plan.writes.some(({operation}) => operation === 'delete')
-	? ['The objects that the uninstall deleted do not come back with the records: a rollback makes them anew, without the data of claims.']
+	? ['Only the release records are restored. Roll back afterward to recreate the deleted resources; data in deleted PVCs is not recovered.']
 	: [];
 
-/** What a plan was, where "the" and its name do not say it. */
-const doings: Readonly<Record<string, string>> = {undo: 'an undo', adopt: 'the adoption', 'let-go': 'letting objects go'};
+/** Labels for actions whose name does not read well after "the". */
+const doings: Readonly<Record<string, string>> = {undo: 'an undo', adopt: 'the adoption', 'let-go': 'the ownership removal'};
 
 /**
-Plans to put our own writes back: only while each record and each field is as we left it and nothing newer was written. A plan of several writes that was cut off is taken back as far as it went.
-*/
+ * Builds a plan that reverts helm-triage's direct writes, provided that the records and fields are unchanged since and
+ * no newer revision exists. For an interrupted action, only the completed writes are reverted.
+ */
 export const undoPlan = (facts: UndoFacts): UndoPlan => {
 	const {backup: {id, plan}, history} = facts;
 	const writes = writesOf(facts);
@@ -92,6 +91,6 @@ export const undoPlan = (facts: UndoFacts): UndoPlan => {
 		from: history.believed.last,
 		steps: framed(facts, stepsOf(writes)),
 		stops: [...elsewhere(facts), ...nothing(facts, writes), ...newer(facts), ...changed, ...facts.denied],
-		notes: [`It takes back what ${doings[plan.action] ?? `the ${plan.action}`} ${plan.action === 'uninstall' ? 'did to the records' : 'wrote'} (backup ${id}).`, ...left(facts, writes), ...withoutObjects(facts)],
+		notes: [`Reverts the ${plan.action === 'uninstall' ? 'release record changes' : 'changes'} made by ${doings[plan.action] ?? `the ${plan.action}`} (backup ${id}).`, ...left(facts, writes), ...withoutObjects(facts)],
 	});
 };

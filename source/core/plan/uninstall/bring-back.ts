@@ -15,7 +15,10 @@ import {takenLast, takenRelease, type UninstallFacts} from './facts.ts';
 import {takenObjects, uninstalledObjects} from './objects.ts';
 import type {BringBackPlan} from './types.ts';
 
-/** What keeps an uninstall from being taken back by a record alone, an object each: gone, on its way out, or not seen. */
+/**
+ * Lists deleted, terminating and unreadable resources. If there are any, editing the record is not enough to cancel the
+ * uninstall.
+ */
 const missing = (facts: UninstallFacts): readonly string[] => takenObjects(facts).flatMap(({address}) => {
 	const found = facts.live.get(address);
 	if (found?.known !== true) {
@@ -23,11 +26,11 @@ const missing = (facts: UninstallFacts): readonly string[] => takenObjects(facts
 	}
 
 	if (found.value === null) {
-		return [`${address} is gone`];
+		return [`${address} was deleted`];
 	}
 
 	const leaving = leavingOf(found.value);
-	return leaving === null ? [] : [`${address} is being deleted since ${leaving.since}`];
+	return leaving === null ? [] : [`${address} has been terminating since ${leaving.since}`];
 });
 
 const most = 10;
@@ -35,7 +38,7 @@ const most = 10;
 const stopsOf = (facts: UninstallFacts, last: Revision | null): readonly Stop[] => {
 	const {history: {release}, cluster} = facts;
 	if (last?.status !== 'uninstalling') {
-		return [{code: 'not-uninstalling', message: last === null ? `There is no record of ${release.name} that Helm can read.` : `The newest record that Helm reads, revision ${last.revision}, is ${last.status ?? 'without a status'}: there is no uninstall to take back.`, object: last?.record.object.name ?? null}];
+		return [{code: 'not-uninstalling', message: last === null ? `${release.name} has no release record that Helm can read.` : `There is no uninstall to cancel: revision ${last.revision}, the latest that Helm can read, is ${last.status ?? 'missing a status'}.`, object: last?.record.object.name ?? null}];
 	}
 
 	const gone = missing(facts);
@@ -43,14 +46,17 @@ const stopsOf = (facts: UninstallFacts, last: Revision | null): readonly Stop[] 
 	return [
 		...gone.length === 0
 			? []
-			: [{code: 'objects-gone' as const, message: `${counted(gone.length, 'object')} of revision ${last.revision} ${gone.length === 1 ? 'is' : 'are'} not as the record would say: ${gone.slice(0, most).join('; ')}${gone.length > most ? ` and ${gone.length - most} more` : ''}. A rollback makes anew what is missing: \`helm-triage rollback ${name} ${last.revision}\`; data that went with a claim does not come back.`, object: null}],
+			: [{code: 'objects-gone' as const, message: `${counted(gone.length, 'resource')} of revision ${last.revision} ${gone.length === 1 ? 'is' : 'are'} unavailable: ${gone.slice(0, most).join('; ')}${gone.length > most ? ` and ${gone.length - most} more` : ''}. Recreate missing resources with \`helm-triage rollback ${name} ${last.revision}\`; data in deleted PVCs is not recovered.`, object: null}],
 		...recordElsewhere(facts),
 		...uninstallMayRun(facts),
 		...ownedElsewhere(facts),
 	];
 };
 
-/** With an older record deployed the one of the uninstall was none that had come to its end: it becomes failed, so that one alone is deployed. */
+/**
+ * If an older revision is still deployed, the uninstalling revision never succeeded. It is then marked failed so that
+ * only one revision is deployed.
+ */
 const hasDeployed = ({history}: UninstallFacts, last: Revision): boolean => history.revisions.some(revision => revision !== last && revision.record.decoded?.ok === true && revision.status === 'deployed');
 
 const patchOf = (facts: UninstallFacts, last: Revision): RecordPatch => {
@@ -58,7 +64,7 @@ const patchOf = (facts: UninstallFacts, last: Revision): RecordPatch => {
 	const deleted = takenRelease(facts)?.deleted ?? null;
 	return {
 		...patch,
-		// An empty time is read by both majors, and is what Helm 3 itself writes for a release that was never deleted
+		// Helm 3 and 4 both accept an empty timestamp, which Helm 3 itself writes for a release that was never deleted.
 		changes: [...patch.changes, ...deleted === null || deleted === '' ? [] : [{path: 'info.deleted', from: deleted, to: ''}]],
 	};
 };
@@ -68,15 +74,18 @@ const stepsOf = (facts: UninstallFacts, last: Revision): readonly PlanStep[] => 
 	return [
 		backupOfAll(facts.history),
 		writeStep(patchOf(facts, last), {
-			title: `mark revision ${last.revision} ${status}, in body and label`,
-			effect: `Helm takes ${status === 'deployed' ? `revision ${last.revision} for what runs` : `revision ${last.revision} for failed, and the deployed one for what runs`}; nothing live changes`,
+			title: `mark revision ${last.revision} ${status} (payload and label)`,
+			effect: `Helm treats ${status === 'deployed' ? `revision ${last.revision} as the current revision` : `revision ${last.revision} as failed and the deployed revision as current`}; live resources do not change`,
 		}),
-		checkStep(`check that revision ${last.revision} is ${status}`, 'the write is done'),
+		checkStep(`check that revision ${last.revision} is ${status}`, 'the write has completed'),
 		watchStep,
 	];
 };
 
-/** Makes the plan that takes an uninstall back which did not end, as long as every object that it was to delete is still there: a write to the newest record alone. `denied` are the rights for it that the person lacks. */
+/**
+ * Builds a plan that cancels an interrupted uninstall by editing the latest record. All resources must still exist.
+ * `denied` contains blockers for missing permissions.
+ */
 export const bringBackPlan = (facts: UninstallFacts, denied: readonly Stop[] = []): BringBackPlan => {
 	const last = takenLast(facts);
 	const foreign = uninstalledObjects(facts).filter(({owner, live}) => live !== null && owner !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`).map(({address, owner}) => `${address} (${owner!})`);
@@ -86,8 +95,8 @@ export const bringBackPlan = (facts: UninstallFacts, denied: readonly Stop[] = [
 			steps: last === null ? [] : stepsOf(facts, last),
 			stops: [...stopsOf(facts, last), ...denied],
 			notes: [
-				'Hooks of the uninstall that ran are not taken back: what they took down or saved stays so.',
-				...foreign.length === 0 ? [] : [`Of another release now: ${joinAnd(foreign)}.`],
+				'The effects of uninstall hooks that already ran are not reverted.',
+				...foreign.length === 0 ? [] : [`Now owned by another release: ${joinAnd(foreign)}.`],
 			],
 		}),
 		to: null,

@@ -5,9 +5,12 @@ import type {JsonValue, Release} from '../../record/types.ts';
 
 const inner = (value: JsonValue, key: string): JsonValue => isMapping(value) ? value[key] ?? null : null;
 
-/** Names of the definitions in a chart's `crds/` folder, which stand among its files in the record. Helm installs them once, and no upgrade or uninstall touches them (`pkg/chart/chart.go`). */
+/**
+ * Returns the names of the CRDs in the stored chart's `crds/` directory. Helm installs them once and never upgrades or
+ * deletes them.
+ */
 export const chartCrds = ({json}: Pick<Release, 'json'>): readonly string[] => {
-	// A record is long, and few charts have the folder
+	// Avoid parsing a large record, since few charts have this directory.
 	if (!json.includes('"crds/')) {
 		return [];
 	}

@@ -16,83 +16,94 @@ import type {Policy} from '../../policy/policy.ts';
 import type {TriedWrite} from '../rehearsal/tried.ts';
 import type {HelmFound} from '../../helm/found.ts';
 
-/** A right that the person lacks: on an object by its address, or on Helm's records (null). */
+/** An RBAC permission that the user lacks. A null `address` refers to the release records. */
 export type DeniedDelete = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
 
-/** The volume behind a claim: its name, and what becomes of it when the claim goes; null where that may not be read. */
+/** The PersistentVolume bound to a PVC. `reclaim` is its reclaim policy, or null if that could not be read. */
 export type Volume = {readonly name: string; readonly reclaim: string | null};
 
-/** A claim that a StatefulSet of the release made from its template. `deleted`: the StatefulSet takes it along (`persistentVolumeClaimRetentionPolicy.whenDeleted` is `Delete`). */
+/**
+ * A PVC created from a StatefulSet's volumeClaimTemplates. `deleted` is true if
+ * `persistentVolumeClaimRetentionPolicy.whenDeleted` is `Delete`.
+ */
 export type MadeClaim = {readonly address: string; readonly maker: string; readonly deleted: boolean};
 
-/** Everything that an uninstall's plan is made from, frozen. What was not read is never taken for what is not there. */
+/** The inputs to an uninstall plan. Data that could not be read is treated as unknown, never as absent. */
 export type UninstallFacts = PlanSetting & {
 	readonly lock: Lock | null;
-	/** The person's word that the client of a lock is dead, with its reason. */
+	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
 	readonly clientDead: string | null;
 	/** Server time, milliseconds since the epoch. */
 	readonly now: number | null;
-	/** Seconds. */
+	/** Age in seconds after which a lock counts as stale. */
 	readonly staleAfter: number;
 	readonly owners: readonly Owner[];
 	readonly helm: HelmFound | null;
-	/** Why no Helm was found; null when one was, and where nobody looked. */
+	/** The error from locating the Helm binary. Null if it was found or not searched for. */
 	readonly helmProblem: Problem | null;
-	/** Helm's global flags that choose the cluster, beyond context and namespace. */
+	/** Helm connection flags other than context and namespace. */
 	readonly helmFlags: readonly string[];
-	/** Fresh discovery, with the group versions that did not answer. */
+	/** Uncached API discovery results. `unanswered` lists the group versions that did not respond. */
 	readonly served: Known<{readonly kinds: readonly KindScope[]; readonly unanswered: readonly string[]}>;
-	/** The manifest of the revision that Helm takes as last. */
+	/** The manifest of the latest revision that Helm can read. */
 	readonly documents: readonly ManifestDocument[];
-	/** The manifests of all its hooks, beside each hook's place in the record. */
+	/** That revision's hook manifests, each with its index in the record. */
 	readonly hooks: ReadonlyArray<{readonly index: number; readonly documents: readonly ManifestDocument[]}>;
-	/** Names of the definitions that the chart has in `crds/`, which no uninstall deletes. */
+	/** Names of the CRDs in the chart's `crds/` directory, which an uninstall never deletes. */
 	readonly crds: readonly string[];
-	/** Whole live objects by address, of the manifest and of the hooks; null where there is none. */
+	/** Live manifest and hook resources, keyed by address. Null means that the resource does not exist. */
 	readonly live: ReadonlyMap<string, Known<JsonValue>>;
-	/** What the API server says to hooks over objects of theirs that are there, by address; empty where Helm creates hooks. */
+	/**
+	 * Dry-run results for hooks whose resources already exist, keyed by address. Empty unless Helm uses server-side
+	 * apply.
+	 */
 	readonly triedHooks: ReadonlyMap<string, TriedWrite>;
-	/** The volumes behind the claims that go, by the claim's address; null for a claim without one. */
+	/** The volumes of the PVCs to be deleted, keyed by PVC address. Null for an unbound PVC. */
 	readonly volumes: ReadonlyMap<string, Known<Volume | null>>;
-	/** The claims that the StatefulSets of the release made. */
+	/** PVCs created by the release's StatefulSets. */
 	readonly madeClaims: Known<readonly MadeClaim[]>;
-	/** How many objects there are of each kind whose definition goes, by the definition's address. */
+	/** The number of custom resources for each CRD to be deleted, keyed by CRD address. */
 	readonly ofKinds: ReadonlyMap<string, Known<number>>;
-	/** Other releases in each namespace that goes, by the namespace's name. */
+	/** Other releases in each namespace to be deleted, keyed by namespace. */
 	readonly releasesIn: ReadonlyMap<string, readonly string[]>;
-	/** What looks like the controller of each open finalizer of what goes, by `handledKey`. */
+	/** Likely controllers for the third-party finalizers on resources to be deleted, keyed by `getFinalizerKey`. */
 	readonly controllers: ReadonlyMap<string, SeenController>;
-	/** The release's namespace; null where it is not there. */
+	/** The release namespace, or null if it does not exist. */
 	readonly home: Known<NamespaceState | null>;
-	/** Releases that need this one by the config file, are there, and do not go with it. */
+	/** Releases that depend on this one according to the config file and will stay installed. */
 	readonly dependents: readonly Dependent[];
-	/** Rights that the uninstall takes and that the server says are missing. */
+	/** Permissions that the uninstall needs and the API server denies. */
 	readonly denied: readonly DeniedDelete[];
 	readonly policy: Policy;
-	/** What the config file says of how Helm is run, which the policy was made of. */
+	/** The config file settings from which `policy` was resolved. */
 	readonly policies: ReleasePolicies;
 	readonly keepHistory: boolean;
 	readonly acknowledge: readonly string[];
 };
 
-/** A release that needs this one; `seen` is false where nobody could tell whether it is there. */
+/** `seen` is false if the release's existence could not be verified. */
 export type Dependent = {readonly release: string; readonly seen: boolean};
 
-/** Under which the controller of an object's finalizer is known. */
 export const handledKey = (address: string, finalizer: string): string => `${address} ${finalizer}`;
 
-/** The revision that Helm uninstalls: the newest one that it can read. */
+/** Helm uninstalls the latest revision that it can decode. */
 export const takenLast = ({history}: Pick<UninstallFacts, 'history'>): Revision | null => lastRevision(history);
 
-/** What that revision holds; null where it could not be read. */
+/** Returns null if the record could not be read. */
 export const takenRelease = (facts: Pick<UninstallFacts, 'history'>): Release | null => takenLast(facts)?.record.decoded?.release ?? null;
 
-/** Whether the release was uninstalled before and only its records are left: Helm then deletes no object and runs no hook (`pkg/action/uninstall.go`; seen on 3.22.0 and 4.3.1). */
+/**
+ * For a release already uninstalled with `--keep-history`, Helm deletes no resources and runs no hooks (verified on
+ * Helm 3.22.0 and 4.3.1).
+ */
 export const onlyRecordsLeft = (facts: Pick<UninstallFacts, 'history'>): boolean => takenLast(facts)?.status === 'uninstalled';
 
-/** Whether this Helm looks whose an object is before it deletes it, and leaves those of others: 4.3 and newer (seen on 4.3.1; 3.22.0 deletes by name). Without a Helm the older way is assumed, which deletes more. */
+/**
+ * Helm 4.3 and later check ownership before deleting a resource (verified on 4.3.1; 3.22.0 deletes by name). Without a
+ * Helm binary, assumes the older, more destructive behavior.
+ */
 export const leavesForeign = ({helm}: Pick<UninstallFacts, 'helm'>): boolean => helm !== null && (helm.major > 4 || (helm.major === 4 && helm.minor >= 3));
 
-/** Why no command can be made with the names of these facts; null when one can. */
+/** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
 export const whyNoUninstall = ({history, cluster, helmFlags}: Pick<UninstallFacts, 'history' | 'cluster' | 'helmFlags'>): string | null => whyNoCommand({release: history.release.name, namespace: cluster.namespace, context: cluster.context})
-	?? (helmFlags.some(flag => stripControl(flag, 'mark') !== flag) ? 'a flag that chooses the cluster cannot stand in a command' : null);
+	?? (helmFlags.some(flag => stripControl(flag, 'mark') !== flag) ? 'a connection flag contains a control character' : null);

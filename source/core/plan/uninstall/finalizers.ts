@@ -2,7 +2,6 @@ import {textListAt} from '../../health/read.ts';
 import {isApiObject, objectAt, textAt} from '../../object/api-value.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-/** The finalizers of the control plane itself, which every cluster handles. */
 const ofTheCluster: ReadonlySet<string> = new Set([
 	'foregroundDeletion',
 	'orphan',
@@ -14,7 +13,9 @@ const ofTheCluster: ReadonlySet<string> = new Set([
 	'customresourcecleanup.apiextensions.k8s.io',
 ]);
 
-/** A finalizer that somebody beside the control plane handles, and the manager that set it by managedFields; null where they do not say. */
+/**
+ * A finalizer that the control plane does not handle. `writer` is the field manager that set it, or null if unknown.
+ */
 export type OpenFinalizer = {readonly name: string; readonly writer: string | null};
 
 const writerOf = (metadata: Readonly<Record<string, unknown>>, name: string): string | null => {
@@ -23,7 +24,6 @@ const writerOf = (metadata: Readonly<Record<string, unknown>>, name: string): st
 	return entry === undefined ? null : textAt(entry, 'manager');
 };
 
-/** The finalizers of a live object that its deletion waits for and that are not the control plane's own. */
 export const openFinalizers = (live: JsonValue): readonly OpenFinalizer[] => {
 	const metadata = isApiObject(live) ? objectAt(live, 'metadata') : {};
 	return textListAt(metadata, 'finalizers').filter(name => !ofTheCluster.has(name)).map(name => ({name, writer: writerOf(metadata, name)}));

@@ -5,7 +5,10 @@ import type {ManifestObject} from '../../manifest/objects.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {MadeClaim} from './facts.ts';
 
-/** The claims of a namespace that a live StatefulSet made: `TEMPLATE-NAME-NUMBER`, the StatefulSet controller's own way to name them. They stay when it is deleted, unless it says otherwise (`whenDeleted`, `Retain` where it says nothing). */
+/**
+ * Finds a StatefulSet's PVCs by the controller's naming scheme, `TEMPLATE-NAME-ORDINAL`. They outlive the StatefulSet
+ * unless `whenDeleted` is `Delete`.
+ */
 export const madeClaims = ({address, namespace, name}: Pick<ManifestObject, 'address' | 'namespace' | 'name'>, live: JsonValue, claims: readonly JsonValue[]): readonly MadeClaim[] => {
 	if (!isApiObject(live)) {
 		return [];

@@ -9,19 +9,19 @@ import {leavesForeign, onlyRecordsLeft, takenLast, type UninstallFacts} from './
 
 type Fate = Pick<PlannedObject, 'change' | 'why'>;
 
-/** The objects of the manifest that Helm takes at their places; none where the release was uninstalled before. */
+/** Empty if the release is already uninstalled. */
 export const takenObjects = (facts: Pick<UninstallFacts, 'documents' | 'cluster' | 'served' | 'history'>): readonly ManifestObject[] => onlyRecordsLeft(facts)
 	? []
 	: manifestObjects(facts.documents, facts.cluster.namespace, facts.served.known ? facts.served.value.kinds : null);
 
 /**
-Why an uninstall leaves a document alone, by what is stored; null where it takes it.
-
-`helm.sh/resource-policy` of the manifest counts, never the live one; with any other value than `keep` Helm drops the document without a word (`pkg/action/resource_policy.go`). A hook that stands in the manifest is no object of it.
-*/
+ * Returns why an uninstall skips a stored document, or null if it deletes the resource.
+ * Helm reads `helm.sh/resource-policy` from the manifest, never from the live resource, and also skips the document,
+ * silently, for values other than `keep`. Hooks that appear in the manifest are skipped too.
+ */
 const leftByManifest = ({document}: ManifestObject): string | null => {
 	if (document.annotations['helm.sh/hook'] !== undefined && document.listed === null) {
-		return 'it is a hook, which an uninstall deletes by its delete policies alone';
+		return 'it is a hook, so only its delete policies can remove it';
 	}
 
 	const policy = uninstallPolicy(document);
@@ -30,11 +30,11 @@ const leftByManifest = ({document}: ManifestObject): string | null => {
 	}
 
 	return isKeptAtUninstall(document)
-		? 'the stored helm.sh/resource-policy is keep: Helm leaves it, and it belongs to no release any more'
-		: `the stored helm.sh/resource-policy is "${policy}", which is not keep: Helm leaves it all the same, and does not say so`;
+		? 'the stored helm.sh/resource-policy is keep, so Helm leaves it orphaned'
+		: `the stored helm.sh/resource-policy is "${policy}" rather than keep, but Helm still silently leaves it`;
 };
 
-/** Whether a live object carries the marks of this release as Helm 4.3 wants them: label and both annotations (seen on 4.3.1: another label alone makes it foreign). */
+/** Helm 4.3 requires the managed-by label and both ownership annotations to match (verified on 4.3.1). */
 const isOurs = ({history, cluster}: UninstallFacts, live: JsonValue): boolean => {
 	const {managedBy, release, namespace} = marksOf(live);
 	return managedBy === 'Helm' && release === history.release.name && namespace === cluster.namespace;
@@ -44,22 +44,22 @@ const liveFate = (facts: UninstallFacts, live: JsonValue): Fate => {
 	if (!isOurs(facts, live) && leavesForeign(facts)) {
 		const owner = ownerIn(live, facts.cluster);
 		const mine = `${facts.cluster.namespace}/${facts.history.release.name}`;
-		return {change: 'keep', why: `${owner === null || owner === mine ? 'it does not carry all marks of this release' : `it belongs to release ${owner}`}: Helm ${facts.helm!.version} leaves it`};
+		return {change: 'keep', why: `${owner === null || owner === mine ? 'its ownership metadata is missing or incomplete' : `it belongs to release ${owner}`}: Helm ${facts.helm!.version} leaves it`};
 	}
 
 	const leaving = leavingOf(live);
-	return {change: 'delete', why: leaving === null ? `in revision ${takenLast(facts)?.revision ?? '?'}` : `it is being deleted since ${leaving.since}${leaving.finalizers.length === 0 ? '' : `, held by ${leaving.finalizers.join(', ')}`}`};
+	return {change: 'delete', why: leaving === null ? `in revision ${takenLast(facts)?.revision ?? '?'}` : `terminating since ${leaving.since}${leaving.finalizers.length === 0 ? '' : `, waiting for ${leaving.finalizers.join(', ')}`}`};
 };
 
 const fateOf = (facts: UninstallFacts, object: ManifestObject): Fate => {
 	const left = leftByManifest(object);
 	const found = facts.live.get(object.address);
 	if (found?.known !== true) {
-		return left === null ? {change: 'delete', why: `in revision ${takenLast(facts)?.revision ?? '?'}; the live object was not seen`} : {change: 'keep', why: left};
+		return left === null ? {change: 'delete', why: `in revision ${takenLast(facts)?.revision ?? '?'}; the live resource was not checked`} : {change: 'keep', why: left};
 	}
 
 	if (found.value === null) {
-		return {change: 'same', why: left === null ? 'not there now: there is nothing to delete' : `not there now; ${left}`};
+		return {change: 'same', why: left === null ? 'already absent: nothing to delete' : `already absent; ${left}`};
 	}
 
 	return left === null ? liveFate(facts, found.value) : {change: 'keep', why: left};
@@ -73,7 +73,10 @@ const plannedOf = (facts: UninstallFacts, object: ManifestObject): PlannedObject
 
 const order: ReadonlyArray<PlannedObject['change']> = ['delete', 'unknown', 'keep', 'same', 'create', 'patch'];
 
-/** What becomes of each object of the newest manifest that Helm reads: what goes, then what stays, then what is not there. An object that stands in it twice counts once. */
+/**
+ * Predicts the outcome for each distinct resource in the latest readable manifest, in the order deleted, kept, already
+ * absent.
+ */
 export const uninstalledObjects = (facts: UninstallFacts): readonly PlannedObject[] => new Map(takenObjects(facts).map(object => [object.address, plannedOf(facts, object)]))
 	.values()
 	.toArray()

@@ -10,24 +10,23 @@ const effectOf = (facts: UninstallFacts, objects: readonly PlannedObject[], hook
 	const going = objects.filter(({change}) => change === 'delete').length;
 	const records = facts.history.revisions.filter(({record}) => record.decoded?.ok !== false).length;
 	return joinAnd([
-		...onlyRecordsLeft(facts) ? [] : [going === 0 ? 'deletes no object' : `deletes ${counted(going, 'object')}`],
+		...onlyRecordsLeft(facts) ? [] : [going === 0 ? 'deletes no resources' : `deletes ${counted(going, 'resource')}`],
 		...hooks === 0 ? [] : [`runs ${counted(hooks, 'hook')}`],
-		facts.keepHistory ? `marks revision ${takenLast(facts)?.revision ?? '?'} uninstalled` : `deletes ${records === 1 ? 'the record' : `all ${records} records`}`,
+		facts.keepHistory ? `marks revision ${takenLast(facts)?.revision ?? '?'} uninstalled` : `deletes ${records === 1 ? 'the release record' : `all ${records} release records`}`,
 	]);
 };
 
 const reverseOf = ({keepHistory, history}: UninstallFacts): string => {
-	const to = history.believed.last ?? 'the last revision';
+	const to = history.believed.last ?? '?';
 	return keepHistory
-		? `forward: a rollback to ${to} makes the objects anew; data that went with a claim does not come back`
-		: `the records: helm-triage undo puts them back; then a rollback to ${to} makes the objects anew; data that went with a claim does not come back`;
+		? `roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`
+		: `restore the release records with helm-triage undo, then roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`;
 };
 
 /**
-The steps of an uninstall.
-
-It does not wait for what it deletes unless that is asked for: when the time of a wait runs out, Helm fails and forgets the release all the same (seen on 3.22.0 and 4.3.1). The check at the end looks at the objects instead.
-*/
+ * Helm waits for deletion only on request, because on timeout it fails but still deletes the release records (verified
+ * on Helm 3.22.0 and 4.3.1). The final step checks the resources instead.
+ */
 export const uninstallSteps = (facts: UninstallFacts, objects: readonly PlannedObject[], hooks: number): readonly PlanStep[] => {
 	const {history, helm, cluster, helmFlags, policy, keepHistory} = facts;
 	const going = objects.filter(({change}) => change === 'delete').length;
@@ -35,7 +34,7 @@ export const uninstallSteps = (facts: UninstallFacts, objects: readonly PlannedO
 		backupOfAll(history),
 		{
 			id: 'run',
-			title: onlyRecordsLeft(facts) ? `delete the records of ${history.release.name}` : `uninstall ${history.release.name}`,
+			title: onlyRecordsLeft(facts) ? `delete the release records of ${history.release.name}` : `uninstall ${history.release.name}`,
 			command: whyNoUninstall(facts) === null
 				? uninstallCommand({
 					helm,
@@ -49,10 +48,10 @@ export const uninstallSteps = (facts: UninstallFacts, objects: readonly PlannedO
 				: null,
 			patch: null,
 			effect: `Helm ${effectOf(facts, objects, hooks)}`,
-			precondition: `cluster and records are as in this plan, and revision ${history.believed.last ?? '?'} is the newest`,
+			precondition: `the cluster and release records are unchanged since planning, and revision ${history.believed.last ?? '?'} is the latest`,
 			reverse: reverseOf(facts),
 		},
-		checkStep(`check that ${keepHistory ? 'the newest record is uninstalled' : 'the records are gone'}${going === 0 ? '' : ` and ${going === 1 ? 'the object' : `all ${going} objects`} with ${keepHistory ? 'it' : 'them'}`}`, 'Helm has ended'),
+		checkStep(`check that ${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}${going === 0 ? '' : ` and ${going === 1 ? 'the resource is' : `all ${going} resources are`} gone`}`, 'Helm has exited'),
 		...facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep],
 	];
 };

@@ -10,7 +10,6 @@ import {uninstallSteps} from './steps.ts';
 import {uninstallStops} from './stops/find-stops.ts';
 import type {UninstallPlan} from './types.ts';
 
-/** Makes the plan of an uninstall: what goes, what stays, what will hang, and what speaks against it. */
 export const uninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 	const {history, acknowledge, policy, keepHistory} = facts;
 	const objects = uninstalledObjects(facts);

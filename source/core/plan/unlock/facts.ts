@@ -6,20 +6,23 @@ import type {Owner} from '../../ownership/types.ts';
 import type {Stop} from '../stops/stop.ts';
 import type {WriteSetting} from '../writes/plan-of-writes.ts';
 
-/** Everything that the plan of an unlock is made from, frozen. */
+/** The inputs to an unlock plan. */
 export type UnlockFacts = WriteSetting & {
 	readonly lock: Lock | null;
-	/** The person's word that the client of the lock is dead, with its reason. */
+	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
 	readonly clientDead: string | null;
 	readonly owners: readonly Owner[];
 	readonly way: UnlockWay;
-	/** What the judgement of the release has against this way; null for nothing. */
+	/** Why the diagnosis advises against this strategy, or null if it does not. */
 	readonly against: string | null;
-	/** Rights that the writes take and the person lacks, as far as the server says so. */
+	/** Blockers for RBAC permissions that the user lacks. */
 	readonly denied: readonly Stop[];
 };
 
-/** The record that a way writes, or takes away: the lock itself; to be set aside also one that Helm cannot read. Null where there is none. */
+/**
+ * Returns the record to edit or delete. This is the pending record, although the `aside` strategy can also select an
+ * undecodable one.
+ */
 export const lockedRecord = (history: History, way: UnlockWay): Revision | null => way === 'aside'
 	? setAsideFirst(history)
 	: lastRevision(history);

@@ -9,23 +9,26 @@ import {endPatch, isHalfCompleted, replacedBy} from './patches.ts';
 const nameOf = ({revision, record}: Revision): string => revision === null ? record.object.name : `revision ${revision}`;
 
 const effects: Readonly<Record<UnlockWay, (record: Revision) => string>> = {
-	failed: record => `Helm takes ${nameOf(record)} for failed, and upgrades again; nothing live changes`,
-	deployed: record => `Helm takes ${nameOf(record)} for what runs; nothing live changes`,
-	aside: record => `Helm works on without ${nameOf(record)}; nothing live changes`,
+	failed: record => `Helm treats ${nameOf(record)} as failed and allows upgrades again; live resources do not change`,
+	deployed: record => `Helm treats ${nameOf(record)} as the current revision; live resources do not change`,
+	aside: record => `Helm continues without ${nameOf(record)}; live resources do not change`,
 };
 
 const titles: Readonly<Record<UnlockWay, (record: Revision) => string>> = {
-	failed: record => `mark ${nameOf(record)} failed, in body and label`,
-	deployed: record => `mark ${nameOf(record)} deployed, in body and label`,
-	aside: record => `take the record of ${nameOf(record)} away`,
+	failed: record => `mark ${nameOf(record)} failed (payload and label)`,
+	deployed: record => `mark ${nameOf(record)} deployed (payload and label)`,
+	aside: record => `delete the release record of ${nameOf(record)}`,
 };
 
 const replacing = (history: History, record: Revision): readonly PlanStep[] => replacedBy(history, record).map(old => writeStep(
 	statusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null),
-	{title: `mark ${nameOf(old)} superseded, in body and label`, effect: `Helm takes ${nameOf(record)} alone for deployed`},
+	{title: `mark ${nameOf(old)} superseded (payload and label)`, effect: `${nameOf(record)} becomes the only deployed revision`},
 ));
 
-/** Deployed comes first and superseded after it, so that there is never none that is deployed. Of a completion that was cut off the rest alone is done. */
+/**
+ * Marks the new revision deployed before superseding the old one, so that a deployed revision always exists. An
+ * interrupted unlock resumes with the remaining writes.
+ */
 const writes = (history: History, record: Revision, way: UnlockWay): readonly PlanStep[] => {
 	if (way === 'deployed' && isHalfCompleted(history, record)) {
 		return replacing(history, record);
@@ -36,15 +39,15 @@ const writes = (history: History, record: Revision, way: UnlockWay): readonly Pl
 };
 
 const outcomes: Readonly<Record<UnlockWay, (record: Revision) => string>> = {
-	failed: record => `check that ${nameOf(record)} is failed and no lock is left`,
-	deployed: record => `check that ${nameOf(record)} alone is deployed`,
-	aside: record => `check that ${nameOf(record)} is gone and its number free`,
+	failed: record => `check that ${nameOf(record)} is failed and the release is unlocked`,
+	deployed: record => `check that only ${nameOf(record)} is deployed`,
+	aside: record => `check that ${nameOf(record)} is deleted and its number is free`,
 };
 
-/** The steps of ending a lock without Helm: backup, guarded writes, a check, and a watch for the old client's late write. */
+/** Unlocks without running Helm: back up, write, verify, then watch for a late write by the original client. */
 export const unlockSteps = (history: History, record: Revision, way: UnlockWay): readonly PlanStep[] => [
 	backupOfAll(history),
 	...writes(history, record, way),
-	checkStep(outcomes[way](record), 'the writes are done'),
+	checkStep(outcomes[way](record), 'all writes have completed'),
 	watchStep,
 ];

@@ -9,20 +9,23 @@ import {isHalfCompleted} from './patches.ts';
 
 const noLock = ({way, history}: UnlockFacts, record: Revision | null): readonly Stop[] => {
 	if (record === null) {
-		return [{code: 'no-lock', message: `There is no record of ${history.release.name} to write.`, object: null}];
+		return [{code: 'no-lock', message: `${history.release.name} has no release record to unlock.`, object: null}];
 	}
 
 	return way === 'aside' || isPending(record.status) || (way === 'deployed' && isHalfCompleted(history, record))
 		? []
-		: [{code: 'no-lock', message: `The newest record that Helm reads, revision ${record.revision}, is ${record.status ?? 'without a status'}: no lock that could be ended.`, object: record.record.object.name}];
+		: [{code: 'no-lock', message: `The release is not locked: revision ${record.revision}, the latest that Helm can read, is ${record.status ?? 'missing a status'}.`, object: record.record.object.name}];
 };
 
-/** A client that is alive ends its operation later and writes over what we wrote. A final write that was lost has no client left by what was seen. */
+/**
+ * A Helm client that is still running would overwrite the unlock when it finishes. With `final-write-lost`, the
+ * evidence shows that the client has exited.
+ */
 const clientMayLive = ({lock, clientDead}: UnlockFacts): readonly Stop[] => lock?.verdict === 'final-write-lost' ? [] : lockNotStale({lock, clientDead});
 
 const unfit = ({against}: UnlockFacts): readonly Stop[] => against === null ? [] : [{code: 'way-not-fit', message: against, object: null}];
 
-/** All reasons against an unlock, in the order in which they are shown. */
+/** Returns the blockers in display order. */
 export const findUnlockStops = (facts: UnlockFacts, record: Revision | null, steps: readonly PlanStep[]): readonly Stop[] => [
 	...noLock(facts, record),
 	...clientMayLive(facts),

@@ -5,15 +5,18 @@ import {lockedRecord, type UnlockFacts} from './facts.ts';
 import {unlockSteps} from './steps.ts';
 import {findUnlockStops} from './stops.ts';
 
-/** The plan of a way out of a lock that writes records and runs no Helm. */
+/** A plan that unlocks a release by editing its records without running Helm. */
 export type UnlockPlan = Plan & {readonly action: 'unlock'};
 
-/** What the next upgrade starts from when the newest is called failed. Seen on 3.22.0: an annotation that the cut revision alone had added stayed on the pods; 4.3.1 took it away, server-side. */
+/**
+ * After the latest revision is marked failed, the next upgrade diffs against the deployed one. On Helm 3.22.0, an
+ * annotation added only by the interrupted revision stayed on the pods; 4.3.1 removed it with server-side apply.
+ */
 const leftLive = ({believed, revisions}: UnlockFacts['history']): readonly string[] => {
 	const base = revisions.find(({revision}) => revision === believed.deployed);
 	return base === undefined || base.applyMethod === 'ssa'
 		? []
-		: [`The next upgrade compares with revision ${base.revision}. Applied client-side, as Helm 3 does, it leaves what revision ${believed.last} alone has added to live objects: look at the drift afterwards.`];
+		: [`The next upgrade compares against revision ${base.revision}. With client-side apply (Helm 3), fields added only by revision ${believed.last} stay on live resources. Check for drift afterward.`];
 };
 
 const notesOf = ({history, way, ...facts}: UnlockFacts): readonly string[] => [
@@ -24,11 +27,7 @@ const notesOf = ({history, way, ...facts}: UnlockFacts): readonly string[] => [
 	...clusterNotes(facts),
 ];
 
-/**
-Makes the plan of a way out of a lock from facts alone: the records' writes are in it, field by field.
-
-The verdict is `stop` while one reason stands that is not acknowledged.
-*/
+/** Builds an unlock plan that lists every release record field to be written. */
 export const unlockPlan = (facts: UnlockFacts): UnlockPlan => {
 	const {history, way} = facts;
 	const record = lockedRecord(history, way);

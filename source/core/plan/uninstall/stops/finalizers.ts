@@ -11,28 +11,27 @@ const going = (objects: readonly PlannedObject[]): readonly PlannedObject[] => o
 
 const isWorkload = ({kind, apiVersion}: PlannedObject): boolean => groupOf(apiVersion) === 'apps' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
 
-/** An address as workloads are told: `Deployment/NAMESPACE/NAME`. */
+/** Omits the API group: `Deployment/NAMESPACE/NAME`. */
 const workloadOf = ({kind, address}: PlannedObject): string => `${kind}/${address.split('/').slice(1).join('/')}`;
 
-/** What looks like the controller of a finalizer, runs, and does not go with the release: it lets the object go. */
+/** Returns the finalizer's likely controllers that have ready pods and will survive the uninstall. */
 const handlers = ({controllers}: UninstallFacts, {address}: PlannedObject, {name}: OpenFinalizer, gone: ReadonlySet<string>): readonly string[] => (controllers.get(handledKey(address, name))?.found ?? []).flatMap(({workload, ready}) => ready > 0 && !gone.has(workload) ? [`${workload} (${ready} ready)`] : []);
 
-/** What is known of the controller of a finalizer that nobody is seen to handle. */
 const controllerWords = ({controllers}: UninstallFacts, {address}: PlannedObject, {name}: OpenFinalizer, gone: ReadonlySet<string>): string => {
 	const seen = controllers.get(handledKey(address, name)) ?? null;
 	const own = (seen?.found ?? []).filter(({workload}) => gone.has(workload)).map(({workload}) => workload);
 	if (own.length > 0) {
-		return ` ${joinAnd(own)} looks like its controller, and goes with the release.`;
+		return ` The likely controller, ${joinAnd(own)}, is deleted with the release.`;
 	}
 
 	if (seen !== null && seen.found.length > 0) {
-		return ` ${joinAnd(seen.found.map(({workload}) => workload))} looks like its controller, and has no ready pod.`;
+		return ` The likely controller, ${joinAnd(seen.found.map(({workload}) => workload))}, has no ready pods.`;
 	}
 
-	return seen === null || seen.unread ? ' Whether its controller runs could not be told.' : ' No workload of the cluster looks like its controller.';
+	return seen === null || seen.unread ? ' Could not check whether its controller is running.' : ' No matching controller was found in the cluster.';
 };
 
-/** A live object that goes, with the finalizers that nobody is seen to handle. */
+/** A resource to be deleted, with the finalizers for which no running controller was found. */
 type Held = {readonly object: PlannedObject; readonly open: readonly OpenFinalizer[]};
 
 const goneWorkloads = (objects: readonly PlannedObject[]): ReadonlySet<string> => new Set(going(objects).filter(object => isWorkload(object)).map(object => workloadOf(object)));
@@ -45,13 +44,19 @@ const held = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonl
 	});
 };
 
-/** That the release's own workloads go: Helm deletes custom resources last, after those that may handle them (seen on 3.22.0 and 4.3.1). */
+/**
+ * Helm deletes custom resources last, after the workloads that may handle their finalizers (verified on Helm 3.22.0 and
+ * 4.3.1).
+ */
 const ownWords = (objects: readonly PlannedObject[], {apiVersion, kind}: PlannedObject): string => {
 	const own = going(objects).filter(object => isWorkload(object)).map(object => `${object.kind}/${object.address.split('/').at(-1)!}`);
-	return own.length === 0 ? '' : ` Helm takes away this release's own ${own.slice(0, 3).join(', ')}${own.length > 3 ? ' …' : ''} ${isTyped(apiVersion, kind) ? 'too' : 'before it'}: if the finalizer is handled there, nobody is left to do it.`;
+	return own.length === 0 ? '' : ` Helm deletes this release's ${own.slice(0, 3).join(', ')}${own.length > 3 ? ' …' : ''} ${isTyped(apiVersion, kind) ? 'too' : 'first'}. If the controller runs there, the finalizer will never be removed.`;
 };
 
-/** An object that the API server does not delete before somebody else has let it go, and nobody is seen who does. Helm does not wait for that: it ends well and forgets the release (seen on both majors; with a wait it says that it failed, and forgets it too). */
+/**
+ * Reports resources that may get stuck terminating because no running controller handles their finalizers. Helm reports
+ * success and deletes the release records. With `--wait` it fails but still deletes them (verified on Helm 3 and 4).
+ */
 export const mayHang = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => {
 	const gone = goneWorkloads(objects);
 	return held(facts, objects).map(({object, open}) => {
@@ -60,17 +65,17 @@ export const mayHang = (facts: UninstallFacts, objects: readonly PlannedObject[]
 		const since = leavingOf(object.live);
 		return {
 			code: 'finalizer-may-hang',
-			message: `It has the finalizer${open.length === 1 ? '' : 's'} ${names}${writers.length === 0 ? '' : `, set by ${joinAnd(writers)}`}: ${since === null ? 'it stays, being deleted,' : `it is being deleted since ${since.since} and stays`} until what handles ${open.length === 1 ? 'it' : 'them'} has let it go.${open.map(finalizer => controllerWords(facts, object, finalizer, gone)).filter((words, index, all) => all.indexOf(words) === index).join('')}${ownWords(objects, object)} ${facts.keepHistory ? 'The record says uninstalled then' : 'The records of the release are gone then'}, and nothing tries again.`,
+			message: `The resource has finalizer${open.length === 1 ? '' : 's'} ${names}${writers.length === 0 ? '' : `, set by ${joinAnd(writers)}`}. ${since === null ? 'It will stay Terminating' : `It has been terminating since ${since.since} and will remain`} until a controller removes ${open.length === 1 ? 'the finalizer' : 'them'}.${open.map(finalizer => controllerWords(facts, object, finalizer, gone)).filter((words, index, all) => all.indexOf(words) === index).join('')}${ownWords(objects, object)} ${facts.keepHistory ? 'Helm still marks the release uninstalled' : 'Helm still deletes the release records'} and does not retry.`,
 			object: object.address,
 		};
 	});
 };
 
-/** Finalizers that something running looks like handling, an object each: no stop, and worth knowing when it does not go. */
+/** Finalizers with a running controller do not block the plan, but the note helps if deletion stalls. */
 export const handledNotes = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => {
 	const gone = goneWorkloads(objects);
 	return going(objects).flatMap(object => openFinalizers(object.live).flatMap(finalizer => {
 		const running = handlers(facts, object, finalizer, gone);
-		return running.length === 0 ? [] : [`${object.address} goes once ${finalizer.name} is taken off: ${joinAnd(running)} looks like its controller, and runs.`];
+		return running.length === 0 ? [] : [`${object.address} is deleted once ${finalizer.name} is removed. The likely controller, ${joinAnd(running)}, is running.`];
 	}));
 };

@@ -13,7 +13,7 @@ import {homeLeaving, rightsMissing} from './rights.ts';
 
 type FindStops = (facts: UninstallFacts, objects: readonly PlannedObject[]) => readonly Stop[];
 
-/** In the order in which they are shown: what cannot be helped first, what a person may acknowledge later. */
+/** In display order: hard blockers first, then those that the user can acknowledge. */
 const all: readonly FindStops[] = [
 	badName,
 	newestUnreadable,
@@ -40,5 +40,4 @@ const all: readonly FindStops[] = [
 	helmUnfit,
 ];
 
-/** All that speaks against an uninstall. */
 export const uninstallStops: FindStops = (facts, objects) => all.flatMap(find => find(facts, objects));

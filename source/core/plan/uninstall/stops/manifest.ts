@@ -5,12 +5,12 @@ import type {Stop} from '../../stops/stop.ts';
 import {onlyRecordsLeft, takenLast, takenRelease, type UninstallFacts} from '../facts.ts';
 import {isUninstallHook} from '../hooks.ts';
 
-const leavesUninstalling = 'Helm then deletes nothing, says no more than "failed to delete release", and leaves the release uninstalling';
+const leavesUninstalling = 'Helm would delete nothing, report only "failed to delete release" and leave the release uninstalling';
 
-/** A document with a policy is left out before anything is built, whatever the policy says. */
+/** Helm filters out documents with any resource policy before it loads the manifest. */
 const isBuilt = (document: ManifestDocument): boolean => document.content === 'faulty' || uninstallPolicy(document) === null;
 
-/** What Helm builds: the documents that it deletes, never those that it keeps, and the hooks that run. */
+/** Helm loads only the documents that it deletes and the hooks that it runs. */
 const builtParts = (facts: UninstallFacts): readonly BuiltPart[] => {
 	if (onlyRecordsLeft(facts)) {
 		return [];
@@ -22,12 +22,15 @@ const builtParts = (facts: UninstallFacts): readonly BuiltPart[] => {
 		{where: `the manifest of revision ${revision ?? '?'}`, revision, documents: facts.documents.filter(document => isBuilt(document)), effect: leavesUninstalling},
 		...facts.policy.noHooks.value
 			? []
-			: [{where: 'a hook', revision, documents: facts.hooks.filter(({index}) => all[index] !== undefined && isUninstallHook(all[index])).flatMap(({documents}) => documents), effect: 'Helm fails at it before it deletes anything; --no-hooks leaves hooks out'}],
+			: [{where: 'a hook', revision, documents: facts.hooks.filter(({index}) => all[index] !== undefined && isUninstallHook(all[index])).flatMap(({documents}) => documents), effect: 'Helm would fail before deleting anything; use --no-hooks to skip hooks'}],
 	];
 };
 
-/** A kind that the API server does not serve now: the manifest cannot be built, and nothing is deleted (seen on 3.22.0 and 4.3.1 with a cold discovery cache). What is kept is not built. */
-export const kindNotServed = (facts: UninstallFacts): readonly Stop[] => kindStops(facts, builtParts(facts), `Of a kind that is gone ${leavesUninstalling}`);
+/**
+ * If the cluster does not serve a kind, Helm cannot load the manifest and deletes nothing (verified on Helm 3.22.0 and
+ * 4.3.1 with a cold discovery cache).
+ */
+export const kindNotServed = (facts: UninstallFacts): readonly Stop[] => kindStops(facts, builtParts(facts), `If the manifest uses a removed API, ${leavesUninstalling}`);
 
-/** A document that Helm cannot build stops it like a kind that is gone. */
+/** An invalid document fails the uninstall in the same way as a removed API. */
 export const manifestUnreadable = (facts: UninstallFacts): readonly Stop[] => faultStops(builtParts(facts));

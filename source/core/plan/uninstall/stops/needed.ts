@@ -2,7 +2,6 @@ import {joinAnd} from '../../../ledger/words.ts';
 import type {Stop} from '../../stops/stop.ts';
 import type {UninstallFacts} from '../facts.ts';
 
-/** Releases that need this one by the config file, and do not go with it. */
 export const stillNeeded = ({dependents}: Pick<UninstallFacts, 'dependents'>): readonly Stop[] => {
 	if (dependents.length === 0) {
 		return [];
@@ -13,9 +12,9 @@ export const stillNeeded = ({dependents}: Pick<UninstallFacts, 'dependents'>): r
 	return [{
 		code: 'still-needed',
 		message: [
-			`${joinAnd(names)} ${names.length === 1 ? 'needs' : 'need'} it by the config file, and ${names.length === 1 ? 'does' : 'do'} not go with it.`,
-			...unseen.length === 0 ? [] : [`Whether ${joinAnd(unseen)} ${unseen.length === 1 ? 'is' : 'are'} there could not be read.`],
-			'`helm-triage group uninstall` with --with-dependents takes in what is there.',
+			`${joinAnd(names)} ${names.length === 1 ? 'depends' : 'depend'} on this release according to the config file and will stay installed.`,
+			...unseen.length === 0 ? [] : [`Could not check whether ${joinAnd(unseen)} ${unseen.length === 1 ? 'is' : 'are'} installed.`],
+			'To uninstall dependents too, use `helm-triage group uninstall` with --with-dependents.',
 		].join(' '),
 		object: null,
 	}];

@@ -5,17 +5,16 @@ import type {Stop} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';
 import {leavesForeign, type UninstallFacts} from '../facts.ts';
 
-const keepIt = 'To keep it, write helm.sh/resource-policy: keep into the stored manifest (`helm-triage repair`): an uninstall does not read the live annotation.';
+const keepIt = 'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; an uninstall ignores the live annotation.';
 
 const going = (objects: readonly PlannedObject[]): readonly PlannedObject[] => objects.filter(({change}) => change === 'delete');
 
 const kindOf = ({apiVersion, kind}: PlannedObject): string => `${groupOf(apiVersion)}/${kind}`;
 
-/** What becomes of a claim's data, by the reclaim policy of its volume. */
 const volumeWords = ({volumes}: UninstallFacts, address: string): string => {
 	const volume = volumes.get(address);
 	if (volume?.known !== true) {
-		return 'whether its volume and the data stay could not be read';
+		return 'its volume could not be read, so the data may be lost';
 	}
 
 	if (volume.value === null) {
@@ -25,15 +24,15 @@ const volumeWords = ({volumes}: UninstallFacts, address: string): string => {
 	const {name, reclaim} = volume.value;
 	switch (reclaim) {
 		case 'Delete': {
-			return `its volume ${name} is deleted with it (reclaim policy Delete), and the data with the volume`;
+			return `its volume ${name} and the data are deleted too (reclaim policy Delete)`;
 		}
 
 		case 'Retain': {
-			return `its volume ${name} and the data stay (reclaim policy Retain), released: a new claim gets another volume`;
+			return `its volume ${name} becomes Released and keeps the data (reclaim policy Retain), but a new PVC gets a different volume`;
 		}
 
 		default: {
-			return reclaim === null ? `whether its volume ${name} and the data stay could not be read` : `its volume ${name} has the reclaim policy ${reclaim}`;
+			return reclaim === null ? `the reclaim policy of its volume ${name} could not be read, so the data may be lost` : `its volume ${name} has the reclaim policy ${reclaim}`;
 		}
 	}
 };
@@ -41,30 +40,33 @@ const volumeWords = ({volumes}: UninstallFacts, address: string): string => {
 const kindWords = ({ofKinds}: UninstallFacts, address: string): string => {
 	const count = ofKinds.get(address);
 	return count?.known === true
-		? (count.value === 0 ? 'there is no object of its kind now' : `the ${counted(count.value, 'object')} of its kind ${count.value === 1 ? 'goes' : 'go'} with it, in all namespaces`)
-		: 'all objects of its kind go with it, in all namespaces';
+		? (count.value === 0 ? 'it currently has no custom resources' : `its ${counted(count.value, 'custom resource')} ${count.value === 1 ? 'is' : 'are'} deleted too, across all namespaces`)
+		: 'all of its custom resources are deleted too, in every namespace';
 };
 
 const namespaceWords = ({releasesIn, cluster}: UninstallFacts, address: string): string => {
 	const name = address.split('/').at(-1)!;
 	const others = releasesIn.get(name) ?? [];
-	return `everything in it goes with it${others.length === 0 ? '' : `, the release${others.length === 1 ? '' : 's'} ${joinAnd(others)} among it`}${name === cluster.namespace ? ', and the records of this release' : ''}`;
+	return `everything in it is deleted too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinAnd(others)}`}${name === cluster.namespace ? ', along with the records of this release' : ''}`;
 };
 
-/** Helm deletes claims, namespaces and CRDs that stand in the manifest, with what is in them (seen on 3.22.0 and 4.3.1). Each kind is acknowledged for itself. */
+/**
+ * Helm deletes the PVCs, namespaces and CRDs in the manifest along with their contents (verified on Helm 3.22.0 and
+ * 4.3.1). Each kind must be acknowledged separately.
+ */
 export const losesData = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => going(objects).flatMap((object): Stop[] => {
 	const {address} = object;
 	switch (kindOf(object)) {
 		case '/PersistentVolumeClaim': {
-			return [{code: 'loses-claim', message: `Helm deletes this claim: ${volumeWords(facts, address)}. ${keepIt}`, object: address}];
+			return [{code: 'loses-claim', message: `Helm will delete this PersistentVolumeClaim: ${volumeWords(facts, address)}. ${keepIt}`, object: address}];
 		}
 
 		case '/Namespace': {
-			return [{code: 'loses-namespace', message: `Helm deletes this namespace: ${namespaceWords(facts, address)}. ${keepIt}`, object: address}];
+			return [{code: 'loses-namespace', message: `Helm will delete this namespace: ${namespaceWords(facts, address)}. ${keepIt}`, object: address}];
 		}
 
 		case 'apiextensions.k8s.io/CustomResourceDefinition': {
-			return [{code: 'loses-kind', message: `Helm deletes this definition: ${kindWords(facts, address)}. ${keepIt}`, object: address}];
+			return [{code: 'loses-kind', message: `Helm will delete this CRD: ${kindWords(facts, address)}. ${keepIt}`, object: address}];
 		}
 
 		default: {
@@ -73,26 +75,26 @@ export const losesData = (facts: UninstallFacts, objects: readonly PlannedObject
 	}
 });
 
-/** Claims of a StatefulSet's template stay, unless the StatefulSet says that they go with it. */
+/** PVCs from volumeClaimTemplates are retained unless the StatefulSet's retention policy deletes them. */
 export const claimsMade = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => {
 	const gone = new Set(going(objects).map(({address}) => address));
 	return facts.madeClaims.known
 		? facts.madeClaims.value.filter(({deleted, maker}) => deleted && gone.has(maker)).map(({address, maker}) => ({
 			code: 'loses-claim',
-			message: `${maker} takes this claim along when it is deleted (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ${volumeWords(facts, address)}.`,
+			message: `Deleting ${maker} also deletes this PVC (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ${volumeWords(facts, address)}.`,
 			object: address,
 		}))
 		: [];
 };
 
-/** An older Helm deletes by name, without a look at whose the object is now (seen on 3.22.0; 4.3.1 leaves what is not its release's). */
+/** Before 4.3, Helm deletes by name without checking ownership (verified on 3.22.0 and 4.3.1). */
 export const deletesForeign = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => leavesForeign(facts)
 	? []
 	: going(objects).filter(({live, owner}) => live !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`).map(({address, owner}): Stop => owner === null
-		? {code: 'deletes-unmarked', message: `Helm ${facts.helm?.version ?? '3'} deletes this object although it carries no mark of this release: somebody made it anew, or Helm never had it. ${keepIt}`, object: address}
-		: {code: 'deletes-foreign', message: `Helm ${facts.helm?.version ?? '3'} deletes this object although it belongs to release ${owner} now. Helm 4.3 and newer leave it. ${keepIt}`, object: address});
+		? {code: 'deletes-unmarked', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it has no ownership metadata: it was recreated outside Helm or never managed by it. ${keepIt}`, object: address}
+		: {code: 'deletes-foreign', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it now belongs to release ${owner}. Helm 4.3 and later leave it. ${keepIt}`, object: address});
 
-/** Helm 4.3 reads each object first and leaves what it may not read; older ones delete by name. */
+/** Helm 4.3 reads each resource first and skips those it cannot read. Older versions delete by name. */
 export const unread = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => facts.world === 'folder'
 	? []
 	: going(objects).flatMap(({address}): Stop[] => {
@@ -101,6 +103,6 @@ export const unread = (facts: UninstallFacts, objects: readonly PlannedObject[])
 			return [];
 		}
 
-		const then = leavesForeign(facts) ? 'Helm reads it as you do, leaves what it cannot read, and deletes the records all the same.' : 'Helm deletes it by its name, whosever it is.';
-		return [{code: 'object-unread', message: `${found.why === 'forbidden' ? `You may not ${found.verb ?? 'read it'}, so whose it is and what holds it is not known.` : 'It could not be read, so whose it is and what holds it is not known.'} ${then}`, object: address}];
+		const then = leavesForeign(facts) ? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.' : 'Helm deletes it by name regardless of its owner.';
+		return [{code: 'object-unread', message: `${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ${then}`, object: address}];
 	});

@@ -9,26 +9,29 @@ const onRecords = (facts: UninstallFacts): readonly Stop[] => {
 	const resource = recordResource(facts.history.release.driver);
 	const {namespace} = facts.cluster;
 	return [
-		...!facts.keepHistory && isDenied('delete') ? [{code: 'may-not-write' as const, message: `You may not delete ${resource} in ${namespace}: Helm would delete every object and then fail at the records, which stay behind.`, object: null}] : [],
-		...facts.keepHistory && isDenied('update') ? [{code: 'may-not-write' as const, message: `You may not update ${resource} in ${namespace}: Helm would delete every object, and the record would go on to say that they run.`, object: null}] : [],
+		...!facts.keepHistory && isDenied('delete') ? [{code: 'may-not-write' as const, message: `You lack permission to delete ${resource} in ${namespace}. Helm would delete all resources, then fail and leave the release records behind.`, object: null}] : [],
+		...facts.keepHistory && isDenied('update') ? [{code: 'may-not-write' as const, message: `You lack permission to update ${resource} in ${namespace}. Helm would delete all resources, but the release would still appear installed.`, object: null}] : [],
 	];
 };
 
-/** Rights that the uninstall takes and that the person lacks for certain. An object that may not be deleted makes Helm fail after it has deleted others (`failed to delete release`, seen on 3.22.0 and 4.3.1). */
+/**
+ * Reports permissions that are known to be missing. Helm would delete the other resources and then fail with `failed to
+ * delete release` (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const rightsMissing = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => {
 	const isDenied = (address: string, verb: string): boolean => facts.denied.some(denied => denied.address === address && denied.verb === verb);
 	const ofObjects = new Set(objects.map(({address}) => address));
 	return [
 		...onRecords(facts),
-		...objects.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete')).map(({address}): Stop => ({code: 'may-not-write', message: 'You may not delete it, and Helm acts as you: it says no more than "failed to delete release", with others deleted, and leaves the release uninstalling.', object: address})),
-		...facts.denied.filter(({address, verb}) => address !== null && verb === 'create' && !ofObjects.has(address)).map(({address}): Stop => ({code: 'may-not-write', message: 'You may not create it, and a hook of this uninstall does. Helm fails there; --no-hooks leaves hooks out.', object: address})),
+		...objects.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete')).map(({address}): Stop => ({code: 'may-not-write', message: 'You lack permission to delete this resource. Helm would delete the others, report only "failed to delete release" and leave the release uninstalling.', object: address})),
+		...facts.denied.filter(({address, verb}) => address !== null && verb === 'create' && !ofObjects.has(address)).map(({address}): Stop => ({code: 'may-not-write', message: 'You lack permission to create this hook resource, so the uninstall would fail. Use --no-hooks to skip hooks.', object: address})),
 	];
 };
 
-/** In a namespace that is being deleted nothing can be created, so that hooks fail and the uninstall with them. */
+/** Hooks cannot be created in a terminating namespace, which fails the uninstall. */
 export const homeLeaving = (facts: UninstallFacts): readonly Stop[] => {
 	const leaving = facts.home.known ? facts.home.value?.leaving ?? null : null;
 	return leaving !== null && runningHooks(facts).length > 0
-		? [{code: 'namespace-leaving', message: `The namespace ${facts.cluster.namespace} is being deleted since ${leaving.since}: the hooks of this uninstall cannot be created there, and Helm fails at the first. --no-hooks leaves them out.`, object: `Namespace/${facts.cluster.namespace}`}]
+		? [{code: 'namespace-leaving', message: `Namespace ${facts.cluster.namespace} has been terminating since ${leaving.since}, so Helm cannot create the uninstall hooks and would fail. Use --no-hooks to skip them.`, object: `Namespace/${facts.cluster.namespace}`}]
 		: [];
 };
