@@ -1,4 +1,7 @@
 import type {Plan} from './types.ts';
 
-/** What is typed, or given by `--confirm-context`, where a plan's context or namespace looks like production; null elsewhere. Where a cluster has no context, its address stands for it. */
+/**
+ * Returns the name that the user must type or pass to `--confirm-context` in a protected context or namespace,
+ * otherwise null. Falls back to the server address if there is no kube context.
+ */
 export const contextToConfirm = ({cluster, protectedContext}: Pick<Plan, 'cluster' | 'protectedContext'>): string | null => protectedContext ? cluster.context ?? cluster.server : null;

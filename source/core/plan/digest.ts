@@ -5,7 +5,7 @@ import type {JsonValue} from '../record/types.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {ObjectPatch, PinnedRecord, PlanAction, PlannedObject, PlanStep} from './types.ts';
 
-/** What a digest stands for: the parts of a plan that must not have moved when it runs. */
+/** The parts of a plan that must not change between preview and execution. */
 export type Digested = {
 	readonly action: PlanAction;
 	readonly cluster: ClusterIdentity;
@@ -14,7 +14,7 @@ export type Digested = {
 	readonly objects: readonly PlannedObject[];
 };
 
-/** A value whose mappings have their keys in one order, whatever order the server gave them in. */
+/** Makes the digest independent of the key order that the server returned. */
 const ordered = (value: JsonValue): JsonValue => {
 	if (typeof value !== 'object' || value === null) {
 		return value;
@@ -34,7 +34,7 @@ const objectPart = (object: PlannedObject): readonly JsonValue[] => [
 	object.fields.filter(({outcome}) => outcome !== 'survives').map(({path, live}) => [printPath(path), ordered(live)]),
 ];
 
-/** What a write to a live object is held to and does beside its fields. Its resourceVersion is no part: controllers write a status all the time, and the fields are held by themselves. */
+/** Excludes resourceVersion, which changes on every status update. The patched fields are hashed separately. */
 const objectWrite = ({target, propagation, disowned, owned}: ObjectPatch): JsonValue => [
 	target.uid,
 	propagation,
@@ -56,10 +56,12 @@ const stepPart = ({id, command, patch}: PlanStep): readonly JsonValue[] => [
 ];
 
 /**
-The SHA-256, in hexadecimal, over the cluster's identity, uid and resourceVersion of every record, the steps with their exact commands and patches, and for each object what happens to it; of those that are touched its uid and the raw live value of exactly the fields that the plan changes.
-
-Words, acknowledgements, backup names and times are no part of it: the same decision in the same state has the same digest, whoever asks and when.
-*/
+ * Returns a hexadecimal SHA-256 of the cluster identity, each release record's UID and resourceVersion, the exact
+ * commands and patches, and each resource's planned change. For changed resources it also covers the UID and the live
+ * values of the changed fields.
+ * Messages, acknowledgments, backup names and timestamps are excluded, so the same action on the same state always has
+ * the same digest.
+ */
 export const planDigest = ({action, cluster, records, steps, objects}: Digested): string => createHash('sha256').update(JSON.stringify([
 	action,
 	[cluster.context, cluster.server, cluster.namespace, cluster.uid],
@@ -68,8 +70,7 @@ export const planDigest = ({action, cluster, records, steps, objects}: Digested)
 	steps.map(step => stepPart(step)),
 ])).digest('hex');
 
-/** How many characters of a digest a script must give at least. */
 export const shortestDigest = 16;
 
-/** Whether what a script was given is this digest: the whole of it or its beginning, at least sixteen characters. */
+/** Accepts the full digest or a prefix of at least `minDigestLength` characters. */
 export const matchesDigest = (given: string, digest: string): boolean => given.length >= shortestDigest && digest.startsWith(given.toLowerCase());

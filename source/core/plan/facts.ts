@@ -20,73 +20,76 @@ import type {Protection} from './protected.ts';
 import type {RunningImages} from './rehearsal/images.ts';
 import type {FoundHookObject, TriedWrite} from './rehearsal/tried.ts';
 
-/** A right that the person lacks: on an object by its address, or on Helm's records (null). */
+/** An RBAC permission that the user lacks. A null `address` refers to the release records. */
 export type DeniedRight = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
 
-/** Everything that a rollback's plan is made from, frozen. What was not read is never taken for what is not there. */
+/** The inputs to a rollback plan. Data that could not be read is treated as unknown, never as absent. */
 export type RollbackFacts = {
 	readonly release: ReleaseReference;
 	readonly history: History;
 	readonly lock: Lock | null;
-	/** The person's word that the client of a lock is dead, with its reason. */
+	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
 	readonly clientDead: string | null;
 	/** Server time, milliseconds since the epoch. */
 	readonly now: number | null;
-	/** Seconds. */
+	/** Age in seconds after which a lock counts as stale. */
 	readonly staleAfter: number;
 	readonly to: number;
-	/** How the revision was chosen; null when a person named it. */
+	/** Why the target revision was chosen, or null if the user specified it. */
 	readonly recommendation: Recommendation | null;
 	readonly owners: readonly Owner[];
 	readonly helm: HelmFound | null;
-	/** Why no Helm was found; null when one was, and where nobody looked. */
+	/** The error from locating the Helm binary. Null if it was found or not searched for. */
 	readonly helmProblem: Problem | null;
 	readonly cluster: ClusterIdentity;
-	/** Helm's global flags that choose the cluster, beyond context and namespace. */
+	/** Helm connection flags other than context and namespace. */
 	readonly helmFlags: readonly string[];
-	/** Fresh discovery, with the group versions that did not answer. */
+	/** Uncached API discovery results. `unanswered` lists the group versions that did not respond. */
 	readonly served: Known<{readonly kinds: readonly KindScope[]; readonly unanswered: readonly string[]}>;
-	/** The manifest of the revision that Helm takes as last. */
+	/** The manifest of the latest revision that Helm can read. */
 	readonly current: readonly ManifestDocument[];
 	readonly target: readonly ManifestDocument[];
-	/** The manifests of the target's hooks that a rollback runs. */
+	/** The manifests of the target revision's rollback hooks. */
 	readonly hooks: readonly ManifestDocument[];
-	/** Whole live objects by address, of both manifests; null where there is none. */
+	/** Live resources of both manifests, keyed by address. Null means that the resource does not exist. */
 	readonly live: ReadonlyMap<string, Known<JsonValue>>;
-	/** What the API server said to dry runs, by address; empty where it was not asked. */
+	/** Server-side dry-run results, keyed by address. Empty if no dry run was made. */
 	readonly tried: ReadonlyMap<string, TriedWrite>;
-	/** Objects of hooks that an earlier run may have left in the way (`keptHooks`), by address; empty where nobody looked. */
+	/** Hook resources that an earlier run may have left behind, keyed by address. Empty if not checked. */
 	readonly hookObjects: ReadonlyMap<string, FoundHookObject>;
-	/** Rights that the rollback takes and that the server says are missing. */
+	/** Permissions that the rollback needs and the API server denies. */
 	readonly denied: readonly DeniedRight[];
 	readonly surroundings: Surroundings;
-	/** What runs in the release's namespace. */
+	/** Container images in use in the release namespace. */
 	readonly running: Known<RunningImages>;
 	readonly policy: Policy;
-	/** What the config file says of how Helm is run, which the policy was made of. */
+	/** The config file settings from which `policy` was resolved. */
 	readonly policies: ReleasePolicies;
 	readonly acknowledge: readonly string[];
-	/** Which contexts and namespaces ask for one more name. */
+	/** Determines which contexts and namespaces need an extra confirmation. */
 	readonly protection: Protection;
 	readonly world: 'cluster' | 'folder' | 'demo';
 	readonly readOnly: boolean;
 };
 
-/** The revision with this number that Helm would read; else the first one that it would not; null when there is none. */
+/** If several records have this revision number, prefers the one that Helm would read. */
 export const revisionOf = (history: History, number: number | null): Revision | null => number === null
 	? null
 	: revisionByNumber(history, number) ?? history.revisions.find(({revision}) => revision === number) ?? null;
 
-/** The newest record by its number, whether Helm can read it or not. */
+/** Returns the record with the highest revision number, even if Helm cannot decode it. */
 export const newestOf = (history: History): Revision | null => history.revisions
 	.filter(({record}) => (record.decoded?.helm2 ?? null) === null)
 	.toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1))[0] ?? null;
 
-/** Why no command can be made with the names of these facts; null when one can. */
+/** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
 export const whyNoRollback = ({release, cluster, helmFlags}: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>): string | null => whyNoCommand({release: release.name, namespace: cluster.namespace, context: cluster.context})
-	?? (helmFlags.some(flag => stripControl(flag, 'mark') !== flag) ? 'a flag that chooses the cluster cannot stand in a command' : null);
+	?? (helmFlags.some(flag => stripControl(flag, 'mark') !== flag) ? 'a connection flag contains a control character' : null);
 
-/** How this rollback applies: by the target's method, with the Helm that was found; where none was, with one of the major that wrote the target. */
+/**
+ * Derives the apply method from the target revision and the installed Helm version. Without a Helm binary, assumes the
+ * major version that wrote the target.
+ */
 export const methodOf = ({helm, history, to}: Pick<RollbackFacts, 'helm' | 'history' | 'to'>): WriteMethod => {
 	const target = revisionOf(history, to)?.applyMethod ?? null;
 	const {rollback} = plannedMethods({

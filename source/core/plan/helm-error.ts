@@ -3,8 +3,9 @@ import type {HelmOutcome} from './outcome.ts';
 const mostLines = 20;
 
 /**
-The error out of what Helm printed: from its last `Error:` line on, since texts of Helm 4's watcher and of Helm 3's hooks go over several lines; without one the last lines that are there. Null when it printed nothing.
-*/
+ * Returns Helm's output from the last `Error:` line onward, because Helm 4 watcher errors and Helm 3 hook errors span
+ * several lines. Falls back to the last few lines, or null for empty output.
+ */
 export const helmError = (output: string): string | null => {
 	const lines = output.trimEnd().split('\n');
 	const at = lines.findLastIndex(line => line.startsWith('Error: '));
@@ -12,9 +13,9 @@ export const helmError = (output: string): string | null => {
 	return error === '' ? null : error;
 };
 
-/** How Helm ended that failed, with what it said: the end of a sentence about what it did. */
+/** Describes the exit status and error of a failed Helm process. Callers append the result to a sentence. */
 export const howHelmEnded = ({exitCode, signal, output}: Pick<HelmOutcome, 'exitCode' | 'signal' | 'output'>): string => {
 	const error = helmError(output.lines.join('\n'));
-	const how = signal === null ? `ended with code ${exitCode ?? 'unknown'}` : `was ended by ${signal}`;
+	const how = signal === null ? `exited with code ${exitCode ?? 'unknown'}` : `was terminated by ${signal}`;
 	return `Helm ${how}${error === null ? ' and printed nothing.' : `:\n${error}`}`;
 };

@@ -3,27 +3,31 @@ import type {HelmOutcome, Stranger} from './outcome.ts';
 import type {SeenRecord} from './strangers.ts';
 import type {Plan} from './types.ts';
 
-/** Whose the records are that are there when Helm has ended: the revision of the action itself, and what somebody else wrote. */
+/** Separates the revision that the action wrote from concurrent writes by other clients. */
 export type Whose = {readonly revision: number | null; readonly strangers: readonly Stranger[]};
 
 /**
-How a plan that Helm runs is judged while it runs and when it has ended, and what is said of it: all that differs between one action of Helm's and another, so that backup, pinning, journal, interruption and watch are the same for all.
-*/
+ * The action-specific part of running Helm: evaluating and describing the result. Backup, stale-plan checks,
+ * journaling, interruption and watching are shared by all actions.
+ */
 export type HelmJudge<P extends Plan> = {
-	/** Who else wrote, by the records' metadata, when Helm has written for the first time. */
+	/** Detects concurrent writes from record metadata after Helm's first write. */
 	readonly atFirstWrite: (plan: P, now: readonly SeenRecord[]) => readonly Stranger[];
-	/** Whose the records are, by their bodies, when Helm has ended. */
+	/** Attributes the decoded records to this action or to other clients after Helm exits. */
 	readonly afterwards: (plan: P, before: History, after: History) => Whose;
-	/** Whether records and objects say that it came to its good end. */
+	/** Whether the release records and resources confirm success. */
 	readonly hasSucceeded: (outcome: HelmOutcome<P>) => boolean;
-	/** Who was at work on the release although the action ended well: then there is nothing more to watch for. */
+	/**
+	 * Returns writes showing that another client was active during a successful action. If there are any, the final
+	 * watch is unnecessary.
+	 */
 	readonly alive: (outcome: HelmOutcome<P>) => readonly Stranger[];
-	/** What is true when it ended well, one sentence each. */
+	/** Describes the state after success, one sentence per item. */
 	readonly goodEnd: (outcome: HelmOutcome<P>) => readonly string[];
-	/** Why it failed, and what is true now, a line each. */
+	/** Describes the failure and the resulting state on separate lines. */
 	readonly badEnd: (outcome: HelmOutcome<P>) => string;
-	/** What to do after it failed. */
+	/** Suggests the next step after a failure. */
 	readonly afterBadEnd: (outcome: HelmOutcome<P>) => string;
-	/** That it was done, as the beginning of a sentence. */
+	/** Returns an opening clause stating that the action completed. */
 	readonly wasDone: (plan: P) => string;
 };

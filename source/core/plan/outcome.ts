@@ -1,63 +1,62 @@
 import type {History} from '../ledger/types.ts';
 import type {Plan, RollbackPlan} from './types.ts';
 
-/** Where a plan that runs Helm stands: what is being done now, in this order. `watch` only follows an action on a lock. */
+/** The phases of a plan that runs Helm, in order. `watch` runs only if the release was locked. */
 export type HelmPhase = 'verify' | 'backup' | 'run' | 'check' | 'watch' | 'done';
 
-/** Something in the records that the action did not write. */
+/** A change to the release records made by another client. */
 export type Stranger = {
-	/** Null where the record does not say one. */
+	/** Null if the record has no revision number. */
 	readonly revision: number | null;
 	readonly what: string;
 };
 
-/** An object that was to go and is still there when Helm has ended, and what holds it. */
+/** A resource that should have been deleted but still exists after Helm exits. */
 export type LeftObject = {
-	/** As `Deployment.apps/NAMESPACE/NAME`. */
+	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
 	readonly address: string;
-	/** RFC 3339, when the API server began to delete it; null where nobody asked it to. */
+	/** The deletionTimestamp (RFC 3339), or null if deletion was never requested. */
 	readonly deletedAt: string | null;
-	/** The API server deletes it when all of them are gone. */
 	readonly finalizers: readonly string[];
 };
 
 /**
-A plan that runs Helm, under way and at its end: the same value is drawn while it runs and reported when it ends.
-
-Everything in it is raw: text passes the redactor where it is shown.
-*/
+ * The state of a plan that runs Helm, used for both live progress and the final report. Its text is not redacted until
+ * it is displayed.
+ */
 export type HelmOutcome<P extends Plan = Plan> = {
 	readonly plan: P;
 	readonly phase: HelmPhase;
-	/** Folder of the saved records; null until they were saved. */
+	/** The backup directory. Null until the backup is written. */
 	readonly backup: string | null;
-	/** The id that `undo` takes; null until they were saved. */
+	/** The ID to pass to `undo`. Null until the backup is written. */
 	readonly backupId: string | null;
-	/** The last lines that Helm printed, and how many it printed in all. */
+	/** The last lines of Helm's output and the total line count. */
 	readonly output: {readonly lines: readonly string[]; readonly total: number};
-	/** The file that holds all of Helm's output; null in a demo and before Helm has ended. */
+	/** The file with Helm's full output. Null in the demo and until Helm exits. */
 	readonly outputFile: string | null;
-	/** Null while Helm runs, and when a signal ended it. */
+	/** Null while Helm is running, or if a signal terminated it. */
 	readonly exitCode: number | null;
-	/** The signal that ended Helm. */
+	/** The signal that terminated Helm. */
 	readonly signal: string | null;
 	readonly before: History;
-	/** Null until Helm has ended. */
+	/** Null until Helm exits. */
 	readonly after: History | null;
-	/** The revision that the action wrote; null until it is there, and for an action that writes none. */
+	/** The revision that the action created, or null if it has not created one. */
 	readonly revision: number | null;
-	/** Writes of somebody else since the preview, in the order in which they were seen. */
+	/** Concurrent writes by other clients since the preview, in the order observed. */
 	readonly strangers: readonly Stranger[];
-	/** The watch of the records after an action on a lock, in seconds; null when none is needed. */
+	/** Progress, in seconds, of watching a previously locked release for late writes. Null if no watch is needed. */
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
-	/** Objects that the action was to delete and that are still there; null while nobody looked, and for an action that promises no such thing. */
+	/**
+	 * Resources that should have been deleted but still exist. Null if not checked, or if the action does not verify
+	 * deletions.
+	 */
 	readonly left: readonly LeftObject[] | null;
-	/** What is true now, one sentence each. */
+	/** The resulting state, one sentence per item. */
 	readonly facts: readonly string[];
 };
 
-/** A rollback under way and at its end. */
 export type RollbackOutcome = HelmOutcome<RollbackPlan>;
 
-/** Where a rollback stands. */
 export type RollbackPhase = HelmPhase;

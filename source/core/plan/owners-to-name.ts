@@ -1,4 +1,7 @@
 import type {Plan} from './types.ts';
 
-/** Who manages the release from outside and was acknowledged: each is typed before the plan is run, so that nobody acts behind its back by a habit of the fingers. */
+/**
+ * Returns the acknowledged external owners of the release, such as a GitOps controller. The user must type each name,
+ * so that an owner is not bypassed by accident.
+ */
 export const ownersToName = ({reasons}: Pick<Plan, 'reasons'>): readonly string[] => [...new Set(reasons.flatMap(({code, object, acknowledged}) => code === 'owned-elsewhere' && acknowledged && object !== null ? [object] : []))];

@@ -5,7 +5,7 @@ import type {JsonValue} from '../record/types.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {PlannedObject} from './types.ts';
 
-/** An object of a manifest with what becomes of it; what is not said of it is not known. */
+/** Omitted properties default to null or empty, meaning unknown. */
 export const plannedObject = ({address, apiVersion, kind}: ManifestObject, rest: Pick<PlannedObject, 'change' | 'why'> & Partial<PlannedObject>): PlannedObject => ({
 	address,
 	apiVersion,
@@ -19,11 +19,10 @@ export const plannedObject = ({address, apiVersion, kind}: ManifestObject, rest:
 	...rest,
 });
 
-/** The release that a live object says it belongs to, as `NAMESPACE/NAME`; null where it says none. */
+/** Returns `NAMESPACE/NAME` from the Helm ownership annotations, or null if they are absent. */
 export const ownerIn = (live: JsonValue, {namespace: home}: Pick<ClusterIdentity, 'namespace'>): string | null => {
 	const {release, namespace} = marksOf(live);
 	return release === null ? null : `${namespace ?? home}/${release}`;
 };
 
-/** What a plan has of a live object that was read. */
 export const ofLive = (live: JsonValue, cluster: Pick<ClusterIdentity, 'namespace'>): Pick<PlannedObject, 'owner' | 'uid' | 'live'> => ({owner: ownerIn(live, cluster), uid: liveObjectOf(live)?.uid ?? null, live});

@@ -3,7 +3,7 @@ import type {HelmJudge} from './helm-judge.ts';
 import {endedMeanwhile, ourRevision, rewritten, strangersAfter, strangersAtFirstWrite} from './strangers.ts';
 import type {RollbackPlan} from './types.ts';
 
-/** How a rollback is judged: by the revision that it writes. */
+/** Evaluates a rollback by the revision that it created. */
 export const rollbackJudge: HelmJudge<RollbackPlan> = {
 	atFirstWrite: strangersAtFirstWrite,
 	afterwards: (plan, before, after) => ({
@@ -15,5 +15,5 @@ export const rollbackJudge: HelmJudge<RollbackPlan> = {
 	goodEnd,
 	badEnd,
 	afterBadEnd,
-	wasDone: ({to}) => `The rollback to ${to} was done`,
+	wasDone: ({to}) => `The rollback to revision ${to} completed`,
 };

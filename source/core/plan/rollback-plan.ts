@@ -12,18 +12,17 @@ import {rollbackSteps} from './steps.ts';
 import {findStops} from './stops/find-stops.ts';
 import type {PlannedObject, RollbackPlan} from './types.ts';
 
-/** How the objects of the newest and the target manifest relate. */
+/** Compares the manifests of the latest and target revisions. */
 export const changesOf = ({current, target, cluster, served}: Pick<RollbackFacts, 'current' | 'target' | 'cluster' | 'served'>): ManifestChanges => {
 	const kinds = knownKinds([...current, ...target], served.known ? served.value.kinds : null);
 	return compareManifests(manifestObjects(current, cluster.namespace, kinds), manifestObjects(target, cluster.namespace, kinds));
 };
 
-/** Hooks of the target that will run; none where the policy leaves them out. */
 const hooksOf = ({history, to, policy}: RollbackFacts): readonly string[] => policy.noHooks.value
 	? []
 	: rollbackHooks(revisionOf(history, to)?.record.decoded?.release ?? null).map(({event, hook}) => hookWords(event, hook));
 
-/** Makes the plan of a rollback from facts and from what happens to each object (`rehearseObjects`). */
+/** Combines the facts with the per-resource predictions from `planRollbackResources`. */
 export function rollbackPlanOf(facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]): RollbackPlan {
 	const {release, history, to, policy} = facts;
 	const images = plannedImages(facts.target.map(({value}) => value), facts.running);
@@ -45,7 +44,6 @@ export function rollbackPlanOf(facts: RollbackFacts, changes: ManifestChanges, o
 	};
 }
 
-/** Builds the rollback plan from the collected facts. */
 export const rollbackPlan = (facts: RollbackFacts): RollbackPlan => {
 	const changes = changesOf(facts);
 	return rollbackPlanOf(facts, changes, rehearseObjects(facts, changes));

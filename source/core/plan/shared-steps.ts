@@ -1,40 +1,36 @@
 import type {History} from '../ledger/types.ts';
 import type {PlanStep} from './types.ts';
 
-/** Seconds for which the records are watched after an action on a lock, for a late write of the old client. */
+/** How long to watch a previously locked release for a late write by the original Helm client. */
 export const watchSeconds = 60;
 
-/** What every step says that only reads. */
-const reads = {command: null, patch: null, reverse: 'none needed: it only reads'};
+const reads = {command: null, patch: null, reverse: 'not needed: this step is read-only'};
 
-/** The step that saves the records; `title` names them, `effect` says what there is to save. */
-export const backupStep = (title: string, effect = 'writes each record to a file, byte for byte, readable by you alone'): PlanStep => ({
+export const backupStep = (title: string, effect = 'saves an exact copy of each release record to a file that only you can read'): PlanStep => ({
 	id: 'backup',
 	title,
 	command: null,
 	patch: null,
 	effect,
-	precondition: 'cluster and records are as in this plan',
-	reverse: 'none needed: it changes nothing in the cluster',
+	precondition: 'the cluster and release records are unchanged since planning',
+	reverse: 'not needed: this step does not change the cluster',
 });
 
-/** The backup before an action that begins from the records as they are. */
-export const backupOfAll = ({revisions, release}: History): PlanStep => backupStep(`back up ${revisions.length === 1 ? 'the record' : `all ${revisions.length} records`} of ${release.name}`);
+export const backupOfAll = ({revisions, release}: History): PlanStep => backupStep(`back up ${revisions.length === 1 ? 'the release record' : `all ${revisions.length} release records`} of ${release.name}`);
 
-/** The step that reads the records again, once what changes them is done. */
 export const checkStep = (title: string, precondition: string): PlanStep => ({
 	id: 'check',
 	title,
 	...reads,
-	effect: 'reads the records again',
+	effect: 'reads the release records again',
 	precondition,
 });
 
-/** The last step of every action on a lock. */
+/** The final step of every action on a locked release. */
 export const watchStep: PlanStep = {
 	id: 'watch',
-	title: `watch the records for ${watchSeconds} s more`,
+	title: `watch the release records for ${watchSeconds} s`,
 	...reads,
-	effect: 'finds a late write of the client that held the lock; may be skipped',
-	precondition: 'the check is done',
+	effect: 'detects a late write by the Helm client that held the lock; can be skipped',
+	precondition: 'the check has completed',
 };

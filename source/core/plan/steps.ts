@@ -5,29 +5,25 @@ import {whyNoRollback, type RollbackFacts} from './facts.ts';
 import {backupOfAll, checkStep, watchStep} from './shared-steps.ts';
 import type {PlannedObject, PlanStep} from './types.ts';
 
-/** What else a run does: hooks of the target, and records that go. */
+/** The number of hooks to run and release records to prune. */
 type Beside = {readonly hooks: number; readonly prunes: number};
 
 const effectOn = (objects: readonly PlannedObject[], {hooks, prunes}: Beside): string => {
 	const refused = objects.filter(({refusal}) => refusal !== null).length;
 	const number = (change: PlannedObject['change']): number => objects.filter(object => object.change === change && object.refusal === null).length;
 	const parts = [
-		...refused > 0 ? [`fails at ${counted(refused, 'object')}`] : [],
-		...number('patch') > 0 ? [`patches ${counted(number('patch'), 'object')}`] : [],
+		...refused > 0 ? [`fails on ${counted(refused, 'resource')}`] : [],
+		...number('patch') > 0 ? [`patches ${counted(number('patch'), 'resource')}`] : [],
 		...number('create') > 0 ? [`creates ${number('create')}`] : [],
-		// Dropped objects stay where anything is refused (seen on 3.22.0 and 4.3.1)
+		// Helm skips deletions if any resource is rejected (verified on Helm 3.22.0 and 4.3.1).
 		...number('delete') > 0 && refused === 0 ? [`deletes ${number('delete')}`] : [],
 		...hooks > 0 ? [`runs ${counted(hooks, 'hook')}`] : [],
 		...prunes > 0 ? [`deletes ${counted(prunes, 'old record')}`] : [],
 	];
-	return parts.length === 0 ? 'changes no object' : parts.join(', ');
+	return parts.length === 0 ? 'changes no resources' : parts.join(', ');
 };
 
-/**
-The steps of a rollback, each with what it needs, what it does and how to take it back.
-
-The command is exact and, with the facts, the same for whoever asks: it stands in the digest.
-*/
+/** The Helm command is part of the plan digest, so it must depend only on the facts. */
 export const rollbackSteps = (facts: RollbackFacts, objects: readonly PlannedObject[], beside: Beside): readonly PlanStep[] => {
 	const {release, history, to, helm, cluster, helmFlags, policy} = facts;
 	const last = history.believed.last ?? 0;
@@ -36,7 +32,7 @@ export const rollbackSteps = (facts: RollbackFacts, objects: readonly PlannedObj
 		backupOfAll(history),
 		{
 			id: 'run',
-			title: `roll back to ${to}`,
+			title: `roll back to revision ${to}`,
 			command: whyNoRollback(facts) === null
 				? rollbackCommand({
 					helm,
@@ -49,11 +45,11 @@ export const rollbackSteps = (facts: RollbackFacts, objects: readonly PlannedObj
 				})
 				: null,
 			patch: null,
-			effect: `Helm writes revision ${next}, ${effectOn(objects, beside)}`,
-			precondition: `cluster and records are as in this plan, and revision ${last} is the newest`,
-			reverse: 'none; forward only, by the next upgrade or rollback',
+			effect: `Helm creates revision ${next}, ${effectOn(objects, beside)}`,
+			precondition: `the cluster and release records are unchanged since planning, and revision ${last} is the latest`,
+			reverse: 'none; run another upgrade or rollback instead',
 		},
-		checkStep(`check that revision ${next} is the newest, deployed, and a rollback to ${to}`, 'Helm has ended'),
+		checkStep(`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`, 'Helm has exited'),
 		...facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep],
 	];
 };

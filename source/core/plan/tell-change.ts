@@ -5,18 +5,16 @@ import type {Redactor} from '../redact/redactor.ts';
 import {counted} from '../text/plural.ts';
 import type {PlannedChange} from './types.ts';
 
-/** Whether a field of a record is a text of YAML: the manifest, or that of a hook. */
+/** True for record fields that contain YAML: the release manifest and hook manifests. */
 const isManifest = (path: string): boolean => path === 'manifest' || /^hooks\.\d+\.manifest$/v.test(path);
 
-/** The two texts of a change of a manifest; null for a change of any other field. */
 const textsIn = ({path, from, to}: PlannedChange): {readonly from: string; readonly to: string} | null => isManifest(path) && typeof from === 'string' && typeof to === 'string' ? {from, to} : null;
 
 const roles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
 
-/** Lines of a difference that are shown at most; the rest is counted. */
 const most = 400;
 
-/** A changed manifest line by line, redacted at its places; null for a change of any other field, which fits one line. */
+/** Returns a redacted line diff of a manifest change. Returns null for other fields, which fit on one line. */
 export function tellManifestChange(change: PlannedChange, redactor: Pick<Redactor, 'yaml'>): readonly ToldLine[] | null {
 	const texts = textsIn(change);
 	if (texts === null) {
@@ -33,17 +31,17 @@ export function tellManifestChange(change: PlannedChange, redactor: Pick<Redacto
 	return [
 		told(`${change.path}:`, 'plain', true),
 		...lines.slice(0, most).map(({mark, text}) => mark === '@' ? told(text, 'quiet') : told(`${mark} ${text}`, roles[mark])),
-		...lines.length > most ? [told(`${counted(lines.length - most, 'more line')} of the difference`, 'quiet')] : [],
+		...lines.length > most ? [told(`${counted(lines.length - most, 'more line')} in the diff`, 'quiet')] : [],
 	];
 }
 
-/** The two values of a change as they may be shown: a manifest redacted at its places. */
+/** Redacts both sides of a manifest change. Other changes are returned as they are. */
 export const redactedChange = (change: PlannedChange, redactor: Pick<Redactor, 'yaml'>): {readonly from: JsonValue; readonly to: JsonValue} => {
 	const texts = textsIn(change);
 	return texts === null ? change : {from: redactor.yaml(texts.from), to: redactor.yaml(texts.to)};
 };
 
-/** A change in a few words, for the journal, which holds no manifests. */
+/** Summarizes a change for the journal, which must not contain manifests. */
 export const changeInWords = (change: PlannedChange, redactor: Pick<Redactor, 'text'>): string => {
 	const {path, from, to} = change;
 	const texts = textsIn(change);

@@ -14,7 +14,7 @@ import type {
 
 type Redacting = Pick<Redactor, 'json' | 'fingerprint'>;
 
-/** The values of an object's fields as they may be shown: `live` is what stands there, `stored` what is wanted. */
+/** In the result, `live` gives the current value of a field and `stored` the desired value. */
 export const redactedPlan = (redactor: Redacting, {apiVersion, kind, live, wanted}: PlannedObject): RedactedObject => redactedSides(redactor, {
 	apiVersion,
 	kind,
@@ -22,10 +22,9 @@ export const redactedPlan = (redactor: Redacting, {apiVersion, kind, live, wante
 	live,
 });
 
-/** Who holds a live value, and since when. */
-const holder = ({words, manager, time}: Blame): string => `${words ?? manager ?? 'somebody'}${time === null ? '' : `, ${time}`}`;
+const holder = ({words, manager, time}: Blame): string => `${words ?? manager ?? 'an unknown manager'}${time === null ? '' : `, ${time}`}`;
 
-const heads = {survives: 'stays as it is', fails: 'refused', unknown: 'not known'} as const;
+const heads = {survives: 'not restored', fails: 'rejected', unknown: 'unknown'} as const;
 
 const headOf = ({outcome, live, wanted}: PlannedField): string => {
 	if (outcome !== 'restored') {
@@ -35,7 +34,6 @@ const headOf = ({outcome, live, wanted}: PlannedField): string => {
 	return wanted === null ? 'removed' : (live === null ? 'added' : 'changed');
 };
 
-/** A field in lines. */
 function fieldLines(field: PlannedField, sides: RedactedObject): readonly ToldLine[] {
 	const {path, live, wanted, outcome, reason, owner, taken} = field;
 	const name = printPath(path);
@@ -58,12 +56,15 @@ function fieldLines(field: PlannedField, sides: RedactedObject): readonly ToldLi
 				first: live === null,
 			}),
 		...live === null && wanted === null ? [told(`    ${name}`, 'plain', true)] : [],
-		told(`      ${headOf(field)}${taken ? ' by force' : ''}${owner === null ? '' : `; held by ${holder(owner)}`}`, outcome === 'restored' && !taken ? 'quiet' : 'attention'),
+		told(`      ${headOf(field)}${taken ? ' by force' : ''}${owner === null ? '' : `; owned by ${holder(owner)}`}`, outcome === 'restored' && !taken ? 'quiet' : 'attention'),
 		...outcome === 'restored' ? [] : [told(`      ${reason}`, 'quiet')],
 	];
 }
 
-/** The fields of an object in lines: `-` is live, `+` is what is wanted, then what becomes of it and who holds it. The redactor must have learned the live object. */
+/**
+ * Formats each field as its live value (`-`), desired value (`+`), outcome and field manager. The live resource's
+ * secrets must already be registered with the redactor.
+ */
 export function tellFields(object: PlannedObject, redactor: Redacting): readonly ToldLine[] {
 	const {fields} = object;
 	const lines: ToldLine[] = [];
@@ -76,13 +77,15 @@ export function tellFields(object: PlannedObject, redactor: Redacting): readonly
 	return lines;
 }
 
-/** Where the lines of a changed manifest stand among those of a plan. */
+/** Returns the key of a manifest diff in a `FormattedPlan`. */
 export const changeKey = ({object}: Pick<PlannedPatch, 'object'>, {path}: Pick<PlannedChange, 'path'>): string => `${object} ${path}`;
 
-/** A plan with the fields of its objects in lines, by address, and changed manifests by `changeKey`: redacted at their place, where a screen could not know it. */
+/**
+ * A plan with formatted diffs, keyed by resource address or `getManifestDiffKey`. They are redacted in advance because
+ * screens lack the context to do so.
+ */
 export type ToldPlan = Plan & {readonly told: Readonly<Record<string, readonly ToldLine[]>>};
 
-/** Puts the fields of a plan in lines. */
 export function toldPlan(plan: Plan, redactor: Redacting & Pick<Redactor, 'yaml'>): ToldPlan {
 	const lines: Array<readonly [string, readonly ToldLine[]]> = [];
 	for (const object of plan.objects) {
@@ -104,16 +107,16 @@ const changes: ReadonlyArray<readonly [PlannedObject['change'], string]> = [
 	['create', 'created'],
 	['patch', 'changed'],
 	['keep', 'kept'],
-	['unknown', 'not known'],
-	['same', 'the same'],
+	['unknown', 'unknown'],
+	['same', 'unchanged'],
 ];
 
-/** How many objects, and what happens to how many of them: one line. */
+/** Returns one line of resource counts by type of change. */
 export const tellPlanned = (objects: readonly PlannedObject[]): string => {
 	const refused = objects.filter(({refusal}) => refusal !== null).length;
 	const count = (change: PlannedObject['change']): number => objects.filter(object => object.refusal === null && object.change === change).length;
 	return [
-		...refused === 0 ? [] : [`${refused} refused`],
+		...refused === 0 ? [] : [`${refused} rejected`],
 		...changes.map(([change, word]) => ({number: count(change), word})).filter(({number, word}) => number > 0 || word === 'deleted' || word === 'created' || word === 'changed').map(({number, word}) => `${number} ${word}`),
 	].join(', ');
 };

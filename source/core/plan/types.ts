@@ -7,163 +7,183 @@ import type {ObjectName} from '../manifest/address.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Policy} from '../policy/policy.ts';
 
-/** Why a plan stops. `acknowledge` is the code that lifts it, null for one that nothing lifts. */
+/** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type StopReason = {
 	readonly code: string;
 	readonly message: string;
 	readonly object: string | null;
 	readonly acknowledge: string | null;
-	/** True when it was acknowledged; then it no longer stops. */
+	/** An acknowledged blocker no longer prevents execution. */
 	readonly acknowledged: boolean;
 };
 
-/** The name under which a plan is printed and journalled, usually that of its action. */
+/** The name of a plan in output and in the journal, usually the name of its action. */
 export type PlanAction = string;
 
-/** A field that a write of ours changes. Values are raw; null is no such field. */
+/** A field that helm-triage changes directly. Values are unredacted, and null means that the field is absent. */
 export type PlannedChange = {readonly path: string; readonly from: JsonValue; readonly to: JsonValue};
 
-/** A write of ours to one of Helm's records. A record's body is named as in its JSON (`info.status`), its object as `metadata.labels.status`. */
+/**
+ * A direct write to a release record. Paths refer to the payload JSON (`info.status`) or to labels
+ * (`metadata.labels.status`).
+ */
 export type RecordPatch = {
 	readonly subject: 'record';
-	/** As `Secret/NAMESPACE/NAME`. */
+	/** Example: `Secret/NAMESPACE/NAME`. */
 	readonly object: string;
 	readonly operation: 'create' | 'patch' | 'delete';
-	/** Every field that is written. */
 	readonly changes: readonly PlannedChange[];
 };
 
-/** A field of a live object: `path` as people read it, `pointer` as the API takes it (RFC 6901). Part of a list is written as the whole list. */
+/**
+ * A change to a live resource. `path` is for display, and `pointer` is the RFC 6901 JSON Pointer. Lists are always
+ * replaced in full.
+ */
 export type ObjectChange = PlannedChange & {readonly pointer: string};
 
-/** A live object as the plan saw it. A write is held to its uid; what is deleted to its resourceVersion too, what is patched to the old values and to the state read right before. */
+/**
+ * The identity of a live resource at planning time. Every write requires the same UID. A deletion also requires this
+ * resourceVersion; a patch requires the old field values and a freshly read resourceVersion.
+ */
 export type HeldObject = ObjectName & {readonly uid: string; readonly resourceVersion: string};
 
-/** An entry of `managedFields`: who wrote, and how. */
+/** Identifies an entry in `managedFields`. */
 export type ManagerReference = {readonly manager: string; readonly operation: string};
 
-/** A write of ours to a live object: one JSON patch, or a deletion. None is ever created. */
+/** A JSON patch or deletion of a live resource. helm-triage never creates resources directly. */
 export type ObjectPatch = {
 	readonly subject: 'object';
-	/** As `Deployment.apps/NAMESPACE/NAME`. */
+	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
 	readonly object: string;
 	readonly operation: 'patch' | 'delete';
-	/** Every field that is written; none for a deletion. */
+	/** Empty for a deletion. */
 	readonly changes: readonly ObjectChange[];
 	readonly target: HeldObject;
-	/** What becomes of the objects that it owns; null for a patch. */
+	/** The deletion propagation policy. Null for a patch. */
 	readonly propagation: Propagation | null;
-	/** Writers whose entries in `managedFields` go: the fields stay as they are, and a server-side apply by somebody else no longer conflicts over them. */
+	/**
+	 * Entries to remove from `managedFields`. Their fields keep their values but no longer cause server-side apply
+	 * conflicts.
+	 */
 	readonly disowned: readonly ManagerReference[];
-	/** Entries of `managedFields` that are put back. */
+	/** Entries to restore to `managedFields`. */
 	readonly owned: readonly JsonValue[];
 };
 
-/** What a deletion does to the objects whose owner it takes away: deletes them later, before, or leaves them. */
 export type Propagation = 'Background' | 'Foreground' | 'Orphan';
 
-/** A write of ours to one object: a record, or a live one. */
+/** A direct write to a release record or a live resource. */
 export type PlannedPatch = RecordPatch | ObjectPatch;
 
 export type PlanStep = {
-	/** `run` is Helm, `write` a write of ours. */
+	/** `run` invokes Helm, and `write` calls the Kubernetes API directly. */
 	readonly id: 'backup' | 'run' | 'write' | 'check' | 'watch';
 	readonly title: string;
-	/** The exact argument list, program first; null for a step that runs no program. */
+	/** The program and its exact arguments. Null if the step runs no program. */
 	readonly command: readonly string[] | null;
-	/** What a step of ours writes; null for one that runs a program or only reads. */
+	/** Set only for `write` steps. */
 	readonly patch: PlannedPatch | null;
 	readonly effect: string;
 	readonly precondition: string;
 	readonly reverse: string;
 };
 
-/** A field of an object that is there, and what the action does to it. Values are raw. */
+/** The predicted change to one field of a live resource. Values are unredacted. */
 export type PlannedField = {
 	readonly path: FieldPath;
-	/** What stands there now; null where nothing does. */
+	/** The current value, or null if the field is absent. */
 	readonly live: JsonValue;
-	/** What is wanted there; null where the field goes. */
+	/** The desired value, or null if the field is removed. */
 	readonly wanted: JsonValue;
-	/** `restored` is written; `survives` is wanted otherwise and stays; `fails` is refused, and the whole object with it. */
+	/**
+	 * `restored`: the field is updated. `survives`: it keeps a value that differs from the target. `fails`: the update
+	 * of the whole resource is rejected.
+	 */
 	readonly outcome: OutcomeWord;
 	readonly reason: string;
-	/** Who holds the live value. */
+	/** The field manager of the live value. */
 	readonly owner: Blame | null;
-	/** Whether a forced apply takes the field from somebody else. */
+	/** True if `--force-conflicts` takes the field from another manager. */
 	readonly taken: boolean;
 };
 
-/** Why an object will be refused: by `conflict` of a server-side apply, by the API server as a dry run or a known rule says (`refused`), by a rule that no dry run confirmed (`may-be-refused`), or for want of a right (`may-not-write`). */
+/**
+ * Why a write is expected to fail: a server-side apply `conflict`, a rejection shown by a dry run or known rule
+ * (`refused`), an unconfirmed rejection (`may-be-refused`) or a missing permission (`may-not-write`).
+ */
 export type ObjectRefusal = {readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write'; readonly message: string};
 
 export type PlannedObject = {
-	/** As `Deployment.apps/NAMESPACE/NAME`. */
+	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
 	readonly address: string;
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly change: 'create' | 'patch' | 'delete' | 'keep' | 'same' | 'unknown';
 	readonly why: string;
-	/** The fields that are wanted otherwise than they are; empty for an object that is created or deleted. */
+	/** Fields that differ from the desired state. Empty if the resource is created or deleted. */
 	readonly fields: readonly PlannedField[];
-	/** Why the write of this object fails; null where nothing speaks against it. */
+	/** Why the write is expected to fail, or null if it should succeed. */
 	readonly refusal: ObjectRefusal | null;
-	/** The release that the live object says it belongs to, `NAMESPACE/NAME`; null where it says none, or there is no such object. */
+	/**
+	 * The owning release (`NAMESPACE/NAME`) according to the live annotations. Null if the resource is unowned or
+	 * missing.
+	 */
 	readonly owner: string | null;
-	/** Of the live object; null where there is none, or it was not read. */
+	/** Null if the live resource is missing or was not read. */
 	readonly uid: string | null;
-	/** The live object whole, and the object as the target stores it: what a value is redacted in. Null where there is none. */
+	/** The full live and desired resources, needed as context for redacting field values. Null if absent. */
 	readonly live: JsonValue;
 	readonly wanted: JsonValue;
 };
 
-/** A container image of the target, and whether anything of the namespace still runs it (`running`), still names it (`kept`: a ReplicaSet without pods), or neither. */
+/**
+ * An image of the target revision and its use in the namespace: by a pod (`running`), only by a ReplicaSet without pods
+ * (`kept`) or not at all (`nowhere`).
+ */
 export type PlannedImage = {readonly image: string; readonly seen: 'running' | 'kept' | 'nowhere' | 'unknown'};
 
-/** A record that goes because of a limit to the history. */
+/** A release record deleted because of `--history-max`. */
 export type PrunedRecord = {readonly name: string; readonly revision: number | null; readonly status: string | null};
 
-/** A decision as data: the same value is printed, drawn, executed and reported. */
+/** A complete description of an action. The same value is previewed, executed and reported. */
 export type Plan = {
 	readonly action: PlanAction;
 	readonly release: ReleaseReference;
 	readonly from: number | null;
-	/** The revision that a rollback, or an unlock by one, goes to; null for what goes to none. */
+	/** The target revision if the plan performs a rollback, otherwise null. */
 	readonly to: number | null;
 	readonly cluster: ClusterIdentity;
-	/** SHA-256 in hexadecimal: see `planDigest`. */
+	/** A hexadecimal SHA-256 from `computePlanDigest`. */
 	readonly digest: string;
 	readonly verdict: 'go' | 'stop';
 	readonly reasons: readonly StopReason[];
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
-	/** Hooks of the target that will run, in words: `pre-rollback Job/name`. */
+	/** Labels of the hooks that will run, such as `pre-rollback Job/name`. */
 	readonly hooks: readonly string[];
-	/** Records that Helm deletes before it writes its own; none with `--history-max=0`. */
+	/** Records that Helm prunes before creating the new revision. Empty with `--history-max=0`. */
 	readonly prunes: readonly PrunedRecord[];
-	/** How Helm will apply: server-side or client-side; null for what Helm does not apply, or where it cannot be told. */
+	/** Server-side or client-side apply. Null if Helm applies nothing or the method is unknown. */
 	readonly method: WriteMethod | null;
 	readonly images: readonly PlannedImage[];
-	/** What the command's flags come to, each with where it is from; null for an action that runs no Helm. */
+	/** The resolved Helm settings and their sources. Null if the action does not run Helm. */
 	readonly policy: Policy | null;
 	readonly notes: readonly string[];
-	/** The context's name must be typed too. */
+	/** True if the user must also confirm the kube context name. */
 	readonly protectedContext: boolean;
-	/** The plan's first line and the confirm line: `CONTEXT › NAMESPACE › RELEASE`. */
+	/** `CONTEXT › NAMESPACE › RELEASE`, shown in the heading and the confirmation prompt. */
 	readonly where: string;
-	/** The state of every record that the plan was made from; anything different before the start is exit 7. */
+	/** The release records at planning time. If they change before execution, the command exits with code 7. */
 	readonly records: readonly PinnedRecord[];
-	/** Why this session may not run the plan, whatever its verdict: read-only, or a world that cannot be written. Null when it may. */
+	/** Set if the session is read-only or offline and cannot execute the plan, regardless of the verdict. */
 	readonly unavailable: StopReason | null;
 };
 
-/** The plan of a rollback, which always goes to a revision. */
 export type RollbackPlan = Plan & {readonly action: 'rollback'; readonly to: number; readonly policy: Policy};
 
-/** Whether a plan is a rollback's. */
 export const isRollback = (plan: Plan): plan is RollbackPlan => plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
 
-/** A record's state as the plan saw it. */
+/** A release record's identity and version at planning time. */
 export type PinnedRecord = {
 	readonly name: string;
 	readonly uid: string | null;

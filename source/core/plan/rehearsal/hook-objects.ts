@@ -4,10 +4,12 @@ import type {Hook, JsonValue} from '../../record/types.ts';
 import {revisionOf, type RollbackFacts} from '../facts.ts';
 import {isReplaced, rollbackHooks} from '../hooks.ts';
 
-/** An object that a hook of the target makes and that Helm does not take away before, as its delete policy does not say so. */
+/** A hook resource without the `before-hook-creation` policy, which Helm does not delete before running the hook. */
 export type KeptHook = {readonly event: string; readonly hook: Hook; readonly object: ManifestObject};
 
-/** The objects of the target's rollback hooks that an earlier run may have left in the way, in the order in which the hooks run; none where hooks are left out. */
+/**
+ * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
+ */
 export const keptHooks = ({history, to, policy, hooks, served, cluster}: Pick<RollbackFacts, 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>): readonly KeptHook[] => {
 	if (policy.noHooks.value) {
 		return [];
@@ -19,7 +21,10 @@ export const keptHooks = ({history, to, policy, hooks, served, cluster}: Pick<Ro
 		.flatMap(({event, hook}) => objects.filter(({kind, name}) => kind === hook.kind && name === hook.name).map(object => ({event, hook, object})));
 };
 
-/** What Helm applies for a hook: its document as it is, without the marks of a release (seen on 3.22.0 and 4.3.1), in its namespace. */
+/**
+ * Helm applies a hook document with its namespace set but without ownership metadata (verified on Helm 3.22.0 and
+ * 4.3.1).
+ */
 export const wantedHook = ({document: {value}, namespace}: ManifestObject): JsonValue => {
 	const metadata = isMapping(value) ? value['metadata'] ?? null : null;
 	return isMapping(value) && isMapping(metadata) && namespace !== null ? {...value, metadata: {...metadata, namespace}} : value;

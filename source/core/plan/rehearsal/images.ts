@@ -5,10 +5,13 @@ import type {JsonValue} from '../../record/types.ts';
 import type {Known} from '../../problem/known.ts';
 import type {PlannedImage} from '../types.ts';
 
-/** Images of the pods of a namespace, and of its ReplicaSets. `whole`: nothing was left out, so that an image that is in neither is nowhere. */
+/**
+ * Images used by a namespace's pods and ReplicaSets. `whole` means that both lists are complete, so any other image is
+ * unused.
+ */
 export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>; readonly whole: boolean};
 
-/** The images that an object's pods run, init containers included. */
+/** Includes init containers. */
 export const imagesOf = (object: JsonValue): readonly string[] => {
 	const spec = podSpecOf(object);
 	return spec === null
@@ -20,10 +23,9 @@ export const imagesOf = (object: JsonValue): readonly string[] => {
 };
 
 /**
-Where each image of the target's workloads is still to be found in the namespace: whether it can be pulled at all nobody here can tell, but one that runs is there.
-
-Jobs and CronJobs count as well; hooks do not.
-*/
+ * Reports whether each image of the target revision is still used in the namespace. Registries are not queried, so this
+ * is the only evidence that an image is available. Includes Jobs and CronJobs but not hooks.
+ */
 export const plannedImages = (target: readonly JsonValue[], running: Known<RunningImages>): readonly PlannedImage[] => {
 	const seen = (image: string): PlannedImage['seen'] => {
 		if (!running.known) {

@@ -21,13 +21,16 @@ import type {ObjectRefusal, PlannedField} from '../types.ts';
 import {refusalByServer} from './refusal.ts';
 import type {TriedConflict, TriedWrite} from './tried.ts';
 
-/** Only what means the same is no difference here: what somebody else rightly holds is put back all the same. */
+/**
+ * Only equivalent values are normalized here, because a rollback also resets fields that another manager legitimately
+ * owns.
+ */
 const meaningFolds = folds.filter(({kind}) => kind === 'meaning');
 
-/** One object that is there, and the write that is to come. */
+/** A live resource and the write that Helm will make to it. */
 export type ComparedObject = {
 	readonly method: WriteMethod;
-	/** With what Helm adds to it; `revision` is the rollback's target. */
+	/** Includes the metadata that Helm adds. `revision` is the rollback target. */
 	readonly write: Write;
 	readonly typed: boolean;
 	readonly live: JsonValue;
@@ -35,10 +38,10 @@ export type ComparedObject = {
 	readonly tried: TriedWrite | undefined;
 };
 
-/** What a write does to an object that is there. */
+/** The predicted effect of a write on a live resource. */
 export type ComparedFields = {readonly fields: readonly PlannedField[]; readonly refusal: ObjectRefusal | null};
 
-/** Every field that is not as the target wants it, or that only the live object has. */
+/** Returns fields that differ from the target or exist only on the live resource. */
 function candidates({write: {desired}, live, managers}: ComparedObject): readonly RawChange[] {
 	const {changes, extras} = compareObjects({
 		desired,
@@ -55,16 +58,19 @@ function candidates({write: {desired}, live, managers}: ComparedObject): readonl
 	}))];
 }
 
-const conflictWords = ({manager, subresource, path}: TriedConflict): string => `${path} is held by ${manager === '' ? 'another writer' : manager}${subresource === null ? '' : ` (${subresource})`}`;
+const conflictWords = ({manager, subresource, path}: TriedConflict): string => `${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
 
-/** The conflicts that count: Helm takes its own client-side claims over before a rollback applies, which a dry run cannot do. */
+/**
+ * Ignores conflicts with Helm itself. Helm migrates its client-side field ownership before a rollback, which a dry run
+ * cannot do.
+ */
 const foreignConflicts = (tried: TriedWrite | undefined): readonly TriedConflict[] => tried?.kind === 'applied' ? tried.conflicts.filter(({manager}) => manager !== helmManager) : [];
 
-const conflictMessage = (words: readonly string[]): string => `Helm applies server-side and fails with a conflict: ${words.slice(0, 4).join('; ')}${words.length > 4 ? `; and ${words.length - 4} more` : ''}. Nothing of this object is written then.`;
+const conflictMessage = (words: readonly string[]): string => `Server-side apply will fail with a conflict: ${words.slice(0, 4).join('; ')}${words.length > 4 ? `; and ${words.length - 4} more` : ''}. The resource will not be updated.`;
 
 type Found = {readonly conflicts: readonly Conflict[]; readonly refusal: ObjectRefusal | null};
 
-/** What holds a server-side apply up; the API server's own word goes before what its entries say. */
+/** A dry-run result takes precedence over conflicts inferred from managedFields. */
 const conflictFor = ({method, write, tried}: ComparedObject, conflicts: readonly Conflict[]): ObjectRefusal | null => {
 	if (method !== 'ssa' || write.forced) {
 		return null;
@@ -76,7 +82,6 @@ const conflictFor = ({method, write, tried}: ComparedObject, conflicts: readonly
 	return words.length === 0 ? null : {code: 'conflict', message: conflictMessage(words)};
 };
 
-/** What speaks against the object as a whole. */
 const refusalFor = (object: ComparedObject, context: WriteContext): Found => {
 	const {method, write, tried} = object;
 	const conflicts = method === 'ssa' ? conflictsOf(write, context) : [];
@@ -92,7 +97,7 @@ const refusalFor = (object: ComparedObject, context: WriteContext): Found => {
 
 const isOnOneWay = (one: FieldPath, other: FieldPath): boolean => isAround(one, other) || isAround(other, one);
 
-/** Whether the API server itself takes what is wanted for what is there: by its own answer to a dry run. */
+/** True if the dry run shows that the API server leaves the live value unchanged. */
 const isTakenForSame = (tried: TriedWrite | undefined, path: FieldPath, have: ReturnType<typeof valueAt>): boolean => {
 	if (tried?.kind !== 'applied' || have === null) {
 		return false;
@@ -102,7 +107,7 @@ const isTakenForSame = (tried: TriedWrite | undefined, path: FieldPath, have: Re
 	return answered !== null && sameValue(answered.value, have.value);
 };
 
-/** Makes what tells one field: null where nothing happens to it that the target does not want. */
+/** The returned function predicts the outcome for one field, or returns null if there is nothing to report. */
 const createTeller = (object: ComparedObject, context: WriteContext, {conflicts, refusal}: Found) => {
 	const {method, write, live, managers, typed, tried} = object;
 	const settle = settler(method, write, context);
@@ -146,10 +151,11 @@ const createTeller = (object: ComparedObject, context: WriteContext, {conflicts,
 };
 
 /**
-What a rollback's write does to each field of an object that is there: what is put back or taken away, what stays although the target wants it otherwise, and why the object is refused, if it is.
-
-Fields that others added and that stay are not told. A custom resource that Helm patches client-side gets only what differs between two manifests, so a hand edit of it survives (seen on 3.22.0 and 4.3.1).
-*/
+ * Predicts which fields of a live resource a rollback restores, removes or leaves different from the target, and
+ * whether the write is rejected. Extra fields that stay untouched are omitted.
+ * With client-side apply, Helm patches a custom resource with only the differences between the two manifests, so manual
+ * edits survive (verified on Helm 3.22.0 and 4.3.1).
+ */
 export function plannedFields(object: ComparedObject): ComparedFields {
 	const {method, write, live, managers, typed} = object;
 	const context: WriteContext = {
@@ -173,6 +179,6 @@ export function plannedFields(object: ComparedObject): ComparedFields {
 	const sealed = fields.find(({outcome}) => outcome === 'fails');
 	const whole = found.refusal ?? (sealed === undefined ? null : {code: 'refused' as const, message: sealed.reason});
 	const isWritten = fields.some(({outcome}) => outcome !== 'survives');
-	// Helm 3, and Helm 4 client-side, send no patch where nothing changes
+	// With client-side apply, Helm 3 and 4 send no patch if nothing changes.
 	return whole === null || (method === 'csa' && !isWritten) ? {fields, refusal: null} : {fields: fields.map(field => field.outcome === 'restored' ? {...field, outcome: 'fails', reason: whole.message} : field), refusal: whole};
 }

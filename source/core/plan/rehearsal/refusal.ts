@@ -4,18 +4,20 @@ import type {TriedWrite} from './tried.ts';
 
 type Refused = Extract<TriedWrite, {readonly kind: 'refused'}>;
 
-/** Words of the API server that say the same whichever way an object is written: what is immutable is immutable. */
+/** API server errors about immutable fields, which apply to every apply method. */
 const immutable = /field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
 
-const missing = ({message, verb}: Refused): ObjectRefusal => ({code: 'may-not-write', message: `You may not ${verb!}, and Helm acts as you: ${message}`});
+const missing = ({message, verb}: Refused): ObjectRefusal => ({code: 'may-not-write', message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`});
 
-const refused = ({message}: Refused): ObjectRefusal => ({code: 'refused', message: `The API server refuses it, by a dry run: ${message}`});
+const refused = ({message}: Refused): ObjectRefusal => ({code: 'refused', message: `The API server rejected the dry run: ${message}`});
 
 /**
-What a refused dry run of a server-side apply says about Helm's own write; null where it says nothing.
-
-For server-side apply it is the very request. A client-side patch of Helm may end in another object, so there only what holds for any write counts: a policy, a quota or a webhook that says no, and a field that nobody may change. Its creation is a plain one, so the right to patch says nothing then.
-*/
+ * Predicts from a rejected server-side dry run whether Helm's write will fail. Returns null if the result is
+ * inconclusive.
+ * With server-side apply, Helm sends the same request. A client-side patch can produce a different resource, so only
+ * policy, quota, webhook and immutable-field errors carry over. Client-side creation does not need the patch
+ * permission.
+ */
 export const refusalByServer = (tried: TriedWrite | undefined, method: WriteMethod, exists: boolean): ObjectRefusal | null => {
 	if (tried?.kind !== 'refused') {
 		return null;
@@ -41,7 +43,7 @@ export const refusalByServer = (tried: TriedWrite | undefined, method: WriteMeth
 
 		case 'not-found':
 		case 'other': {
-			// A kind that is not served is a stop of its own
+			// A kind that is not served has its own blocker.
 			return method === 'ssa' && !message.startsWith('no matches for kind') ? refused(tried) : null;
 		}
 	}

@@ -15,24 +15,27 @@ import {refusalByServer} from './refusal.ts';
 const dropped = (facts: RollbackFacts, object: ManifestObject): PlannedObject => {
 	const live = facts.live.get(object.address);
 	if (live?.known !== true) {
-		return plannedObject(object, {change: 'delete', why: `not in revision ${facts.to}; whether its live annotations keep it was not seen`});
+		return plannedObject(object, {change: 'delete', why: `not in revision ${facts.to}; its live helm.sh/resource-policy was not checked`});
 	}
 
 	if (live.value === null) {
-		return plannedObject(object, {change: 'same', why: `not in revision ${facts.to}, and not there now: there is nothing to delete`});
+		return plannedObject(object, {change: 'same', why: `not in revision ${facts.to} and already absent: nothing to delete`});
 	}
 
 	const fate = isKeptLive(live.value)
-		? {change: 'keep', why: 'its live annotation helm.sh/resource-policy is keep: Helm leaves it, and no revision lists it any more'} as const
+		? {change: 'keep', why: 'the live resource has helm.sh/resource-policy: keep, so Helm leaves it and stops tracking it'} as const
 		: {change: 'delete', why: `not in revision ${facts.to}`} as const;
 	return plannedObject(object, {...fate, ...ofLive(live.value, facts.cluster)});
 };
 
-/** What the stored manifests say of an object that could not be looked at. Where an uninstall deleted it, or may have, that is no news of it. */
+/**
+ * Predicts the change from the stored manifests alone. After a full or partial uninstall, they no longer show whether
+ * the resource exists.
+ */
 const unseen = (facts: RollbackFacts, object: ManifestObject, isNew: boolean, isSameText: boolean): PlannedObject => {
 	const {history, to} = facts;
 	if (isNew) {
-		return plannedObject(object, {change: 'create', why: `in revision ${to} alone; created, or overwritten where it exists`});
+		return plannedObject(object, {change: 'create', why: `only in revision ${to}; created, or overwritten if it exists`});
 	}
 
 	const status = revisionOf(history, history.believed.last)?.status;
@@ -45,19 +48,19 @@ const unseen = (facts: RollbackFacts, object: ManifestObject, isNew: boolean, is
 	}
 
 	const fate = isSameText
-		? {change: 'same', why: 'the same in both revisions; the live object was not seen'} as const
-		: {change: 'patch', why: `differs between the newest revision and ${to}; the live object was not seen`} as const;
+		? {change: 'same', why: 'identical in both revisions; the live resource was not checked'} as const
+		: {change: 'patch', why: `differs between the latest revision and revision ${to}; the live resource was not checked`} as const;
 	return plannedObject(object, fate);
 };
 
 const patchedWhy = ({fields}: Pick<PlannedObject, 'fields'>, isNew: boolean, to: number): string => {
 	const number = (word: string): number => fields.filter(({outcome}) => outcome === word).length;
 	const parts = [
-		...number('restored') > 0 ? [`${counted(number('restored'), 'field')} written`] : [],
-		...number('fails') > 0 ? [`${counted(number('fails'), 'field')} refused`] : [],
-		...number('survives') > 0 ? [`${counted(number('survives'), 'field')} not as in revision ${to}, and left so`] : [],
+		...number('restored') > 0 ? [`${counted(number('restored'), 'field')} updated`] : [],
+		...number('fails') > 0 ? [`${counted(number('fails'), 'field')} rejected`] : [],
+		...number('survives') > 0 ? [`${counted(number('survives'), 'field')} left different from revision ${to}`] : [],
 	];
-	return `${isNew ? 'not in the newest revision, and there already; ' : ''}${parts.length === 0 ? 'as it is wanted' : parts.join(', ')}`;
+	return `${isNew ? 'not in the latest revision but already exists; ' : ''}${parts.length === 0 ? 'already up to date' : parts.join(', ')}`;
 };
 
 function targeted(facts: RollbackFacts, object: ManifestObject, previous: JsonValue, isSameText: boolean): PlannedObject {
@@ -72,7 +75,7 @@ function targeted(facts: RollbackFacts, object: ManifestObject, previous: JsonVa
 	if (live.value === null) {
 		return plannedObject(object, {
 			change: 'create',
-			why: previous === null ? `in revision ${to} alone` : 'it is not there',
+			why: previous === null ? `only in revision ${to}` : 'missing from the cluster',
 			refusal: refusalByServer(tried.get(object.address), method, false),
 			wanted,
 		});
@@ -108,10 +111,10 @@ const order: ReadonlyArray<PlannedObject['change']> = ['delete', 'create', 'patc
 const rank = ({change, refusal}: PlannedObject): number => refusal === null ? order.indexOf(change) : -1;
 
 /**
-What happens to each object, the drastic first: what is refused, then what is deleted, created, patched, kept or left.
-
-Each is compared with the live object, field by field; where that could not be read, the two stored manifests are all there is to go by.
-*/
+ * Predicts the change to each resource, ordered by impact: rejected, deleted, created, patched, kept, unchanged.
+ * Resources are compared with their live state field by field. If that could not be read, only the stored manifests are
+ * compared.
+ */
 export function rehearseObjects(facts: RollbackFacts, changes: ManifestChanges): readonly PlannedObject[] {
 	const objects: PlannedObject[] = Array.from(changes.dropped, object => dropped(facts, object));
 

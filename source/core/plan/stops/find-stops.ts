@@ -27,7 +27,7 @@ import {badName, newestUndecodable, recordElsewhere, recordWithoutInfo, sameMani
 import {rightsMissing} from './rights.ts';
 import {toReason, type FindStops} from './stop.ts';
 
-/** In the order in which they are shown: what cannot be helped first, what a person may acknowledge later. */
+/** In display order: hard blockers first, then those that the user can acknowledge. */
 const all: readonly FindStops[] = [
 	badName,
 	targetStops,
@@ -58,7 +58,7 @@ const all: readonly FindStops[] = [
 	helmUnfit,
 ];
 
-/** All reasons against a rollback, each with whether it was acknowledged. */
+/** Runs all rollback preflight checks and marks the blockers that were acknowledged. */
 export const findStops = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]): readonly StopReason[] => all
 	.flatMap(find => find(facts, changes, objects))
 	.map(stop => toReason(stop, facts.acknowledge));

@@ -7,16 +7,19 @@ import {keptHooks, type KeptHook} from '../rehearsal/hook-objects.ts';
 import type {FoundHookObject} from '../rehearsal/tried.ts';
 import type {FindStops, Stop} from './stop.ts';
 
-/** How an operation runs its hooks, and what a failing one leaves, by its event. */
+/** How an operation applies hooks. `leaves` describes the release state after a hook fails at the given event. */
 export type HookRun = {readonly method: WriteMethod; readonly leaves: (event: string) => string};
 
-/** Nothing of a rollback is done before the one hook, all of it before the other (seen on 3.22.0 and 4.3.1). */
+/**
+ * A pre-rollback hook runs before any resource is applied, and a post-rollback hook after all of them (verified on Helm
+ * 3.22.0 and 4.3.1).
+ */
 const runOf = (facts: RollbackFacts): HookRun => ({
 	method: methodOf(facts),
-	leaves: event => `${event === 'pre-rollback' ? 'nothing is applied' : 'all is applied by then'}, and the release stays pending-rollback`,
+	leaves: event => `${event === 'pre-rollback' ? 'nothing is applied' : 'all resources are already applied'}, and the release stays pending-rollback`,
 });
 
-const wayOut = 'Take it away first, once it has ended and its log is saved, or leave hooks out with --no-hooks.';
+const wayOut = 'Once the old hook has finished, save its logs and delete it, or skip hooks with --no-hooks.';
 
 const fails = ({event, object}: KeptHook, {leaves}: HookRun, message: string): Stop => ({code: 'hook-object-fails', message: `${message}: ${leaves(event)}. ${wayOut}`, object: object.address});
 
@@ -24,18 +27,21 @@ const notRun = ({object}: KeptHook, message: string): Stop => ({code: 'hook-obje
 
 const policyOf = ({hook}: KeptHook): string => `delete policy ${hook.deletePolicies.join(', ')}`;
 
-/** Kinds whose run Helm waits for; any other one is done as soon as it is there. */
+/** Helm waits for Job and Pod hooks to finish. Other kinds succeed as soon as they exist. */
 const isRun = ({object: {kind}}: KeptHook): boolean => kind === 'Job' || kind === 'Pod';
 
-/** What a server-side apply makes of an object that is there: the object stays, and Helm looks at how it ended, not at whether it ran (seen on 4.3.1). */
+/**
+ * Server-side apply reuses an existing hook resource. Helm then checks its status, not whether it ran again (verified
+ * on Helm 4.3.1).
+ */
 const applied = (kept: KeptHook, run: HookRun, live: JsonValue, {tried}: FoundHookObject): readonly Stop[] => {
 	const words = hookWords(kept.event, kept.hook);
 	if (tried?.kind === 'refused') {
-		return [fails(kept, run, `The hook ${words} finds its object of an earlier run (${policyOf(kept)}), and the API server refuses to change it, as it says: ${tried.message}`)];
+		return [fails(kept, run, `Hook ${words} still exists from an earlier run (${policyOf(kept)}), and the API server rejects the update: ${tried.message}`)];
 	}
 
 	if (tried?.kind === 'applied' && tried.conflicts.length > 0) {
-		return [fails(kept, run, `The hook ${words} finds an object of its name that ${tried.conflicts[0]!.manager} holds, and --force-conflicts does not count for hooks: it fails with a conflict`)];
+		return [fails(kept, run, `Hook ${words} will fail with a conflict, because ${tried.conflicts[0]!.manager} manages a resource with that name and --force-conflicts does not apply to hooks`)];
 	}
 
 	if (!isRun(kept)) {
@@ -44,49 +50,49 @@ const applied = (kept: KeptHook, run: HookRun, live: JsonValue, {tried}: FoundHo
 
 	switch (liveOutcome(live)) {
 		case 'succeeded': {
-			return [notRun(kept, `The hook ${words} does not run: its ${kept.object.kind} of an earlier run is still there, complete (${policyOf(kept)}). Applied server-side it stays as it is, and Helm counts the hook as succeeded.`)];
+			return [notRun(kept, `Hook ${words} will not run: a completed ${kept.object.kind} from an earlier run still exists (${policyOf(kept)}). Server-side apply leaves it unchanged, and Helm treats the hook as successful.`)];
 		}
 
 		case 'failed': {
-			return [fails(kept, run, `The hook ${words} fails at once: its ${kept.object.kind} of an earlier run is still there, failed (${policyOf(kept)}), and applied server-side it stays as it is`)];
+			return [fails(kept, run, `Hook ${words} will fail immediately, because server-side apply reuses the failed ${kept.object.kind} from an earlier run (${policyOf(kept)})`)];
 		}
 
 		default: {
-			return [notRun(kept, `The hook ${words} does not run anew: its ${kept.object.kind} of an earlier run is still there and has not ended (${policyOf(kept)}). Helm waits for that one.`)];
+			return [notRun(kept, `Hook ${words} will not run again: the ${kept.object.kind} from an earlier run has not finished (${policyOf(kept)}). Helm will wait for it instead.`)];
 		}
 	}
 };
 
-/** A hook of both events that leaves its object at the first is in its own way at the second. */
+/** A hook that runs at both rollback events collides with the resource left by its own first run. */
 const ownWay = (kept: KeptHook, run: HookRun): readonly Stop[] => {
 	const words = hookWords(kept.event, kept.hook);
 	if (run.method === 'csa') {
-		return [fails(kept, run, `The hook ${words} also runs at pre-rollback and leaves its object there (${policyOf(kept)}): it fails then, as that already exists`)];
+		return [fails(kept, run, `Hook ${words} will fail, because its resource already exists after its pre-rollback run (${policyOf(kept)})`)];
 	}
 
-	return isRun(kept) ? [notRun(kept, `The hook ${words} also runs at pre-rollback and leaves its ${kept.object.kind} there (${policyOf(kept)}): applied server-side that stays as it is, and Helm counts the second run as succeeded without one.`)] : [];
+	return isRun(kept) ? [notRun(kept, `Hook ${words} also runs at pre-rollback and leaves its ${kept.object.kind} behind (${policyOf(kept)}). Server-side apply reuses it, so Helm reports success without a second run.`)] : [];
 };
 
-/** What becomes of a hook whose object is there already. */
 export const inTheWay = (kept: KeptHook, run: HookRun, found: FoundHookObject | undefined): readonly Stop[] => {
 	if (found === undefined || (found.live.known && found.live.value === null)) {
 		return [];
 	}
 
 	if (!found.live.known) {
-		return [{code: 'object-unread', message: `Whether an earlier run of the hook ${hookWords(kept.event, kept.hook)} left its object there could not be read (${policyOf(kept)}): then it would fail, or count as run without running.`, object: kept.object.address}];
+		return [{code: 'object-unread', message: `Could not check whether hook ${hookWords(kept.event, kept.hook)} still exists from an earlier run (${policyOf(kept)}). If it does, the hook will fail or be treated as successful without running.`, object: kept.object.address}];
 	}
 
 	return run.method === 'csa'
-		? [fails(kept, run, `The hook ${hookWords(kept.event, kept.hook)} finds an object of its name (${policyOf(kept)}): it fails, as that already exists`)]
+		? [fails(kept, run, `Hook ${hookWords(kept.event, kept.hook)} will fail, because a resource with that name already exists (${policyOf(kept)})`)]
 		: applied(kept, run, found.live.value, found);
 };
 
 /**
-Objects of earlier runs in the way of the target's hooks, where no delete policy takes them away first.
-
-Applied client-side the hook fails, of whatever kind it is: it already exists. Applied server-side nothing is said: a complete Job counts as a run, a failed one fails at once, one that runs is waited for; only a changed template or a foreign owner is refused (tried on 3.22.0 and 4.3.1).
-*/
+ * Reports leftover hook resources that no delete policy removes before the hook runs.
+ * With client-side apply, any such hook fails with "already exists". Server-side apply silently reuses the resource: a
+ * completed Job counts as success, a failed one fails immediately, and a running one is awaited. Only a changed
+ * template or another field manager causes a rejection (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const hookObjects: FindStops = facts => {
 	const kept = keptHooks(facts);
 	const run = runOf(facts);

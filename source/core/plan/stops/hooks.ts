@@ -4,10 +4,11 @@ import {hookWords, rollbackHooks} from '../hooks.ts';
 import type {FindStops} from './stop.ts';
 
 /**
-A hook of the target that was under way when the last rollback to it got stuck: it fails again, and leaves the next lock.
-
-Helm stores a hook of a rollback as `Running` before it creates it, and writes no more when it fails (seen on 3.22.0 and 4.3.1), so the newest record alone can say so.
-*/
+ * Reports a hook at which the previous rollback to this target got stuck. It is likely to fail again and lock the
+ * release.
+ * Helm stores a rollback hook as `Running` before creating it and writes nothing when it fails (verified on Helm 3.22.0
+ * and 4.3.1), so only the latest record shows this.
+ */
 export const hookFailedBefore: FindStops = ({history, to, policy}) => {
 	const last = revisionOf(history, history.believed.last);
 	if (last?.status !== 'pending-rollback' || rollbackTarget(last) !== to || policy.noHooks.value) {
@@ -16,7 +17,7 @@ export const hookFailedBefore: FindStops = ({history, to, policy}) => {
 
 	return rollbackHooks(last.record.decoded?.release ?? null).filter(({hook}) => hook.lastRun.phase === 'Running' || hook.lastRun.phase === 'Failed').map(({event, hook}) => ({
 		code: 'hook-failed-before' as const,
-		message: `The last rollback to ${to} got no further than its hook ${hookWords(event, hook)}, which runs again. Should it fail again, the release stays pending-rollback. --no-hooks leaves hooks out.`,
+		message: `The previous rollback to revision ${to} stopped at hook ${hookWords(event, hook)}, which will run again. If it fails, the release stays pending-rollback. Use --no-hooks to skip hooks.`,
 		object: `${hook.kind}/${hook.name}`,
 	}));
 };

@@ -6,10 +6,10 @@ import type {Stop} from './stop.ts';
 
 type ServedKind = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean};
 
-/** A right that a plan of our own writes takes: verb, resource and place as a review is asked, and the object that it is about. */
+/** The access review attributes for one direct write, and the address of its target. */
 export type WriteRight = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null; readonly object: string};
 
-/** Helm's own verb for a change of a record, which is written whole. */
+/** Like Helm, helm-triage replaces the whole record, so a change needs `update` rather than `patch`. */
 const recordVerbs = {create: 'create', patch: 'update', delete: 'delete'} as const;
 
 const rightOf = (patch: PlannedPatch, {driver, namespace}: {readonly driver: Driver; readonly namespace: string}, kinds: readonly ServedKind[]): WriteRight | null => {
@@ -37,14 +37,13 @@ const rightOf = (patch: PlannedPatch, {driver, namespace}: {readonly driver: Dri
 		};
 };
 
-/** The rights that the writes of a plan take, one for each write. `kinds` are those that the API server serves; a kind that is not among them cannot be asked about. */
+/** Returns one permission per write. Kinds missing from `kinds` (API discovery) cannot be checked and are omitted. */
 export const rightsOfWrites = (steps: readonly PlanStep[], release: {readonly driver: Driver; readonly namespace: string}, kinds: readonly ServedKind[]): readonly WriteRight[] => steps
 	.flatMap(({patch}) => patch === null ? [] : [rightOf(patch, release, kinds)])
 	.filter(right => right !== null);
 
-/** What a plan of our own writes stops at where the person lacks the right for a write of it. */
 export const missingRight = ({verb, group, resource, namespace, object}: WriteRight): Stop => ({
 	code: 'may-not-write',
-	message: `You may not ${verb} ${resource}${group === '' ? '' : `.${group}`}${namespace === null ? '' : ` in ${namespace}`}, which this plan takes.`,
+	message: `You lack permission to ${verb} ${resource}${group === '' ? '' : `.${group}`}${namespace === null ? '' : ` in ${namespace}`}, which this plan requires.`,
 	object,
 });

@@ -3,20 +3,23 @@ import type {RollbackFacts} from '../facts.ts';
 import type {PlannedObject} from '../types.ts';
 import type {FindStops, Stop} from './stop.ts';
 
-/** Helm writes its record before and after everything else. A client that may create records and not change them leaves a lock, with all applied (seen on 3.22.0 and 4.3.1). */
+/**
+ * Helm creates its record first and updates it last. A user who can create but not update records applies everything
+ * and leaves the release locked (verified on Helm 3.22.0 and 4.3.1).
+ */
 const onRecords = (facts: RollbackFacts): readonly Stop[] => {
 	const isDenied = (verb: string): boolean => facts.denied.some(denied => denied.address === null && denied.verb === verb);
 	const resource = recordResource(facts.release.driver);
 	return [
-		...isDenied('create') ? [{code: 'may-not-write' as const, message: `You may not create ${resource} in ${facts.cluster.namespace}, so Helm cannot write its record and does nothing.`, object: null}] : [],
-		...isDenied('update') ? [{code: 'may-not-write' as const, message: `You may not update ${resource} in ${facts.cluster.namespace}: Helm would apply everything, and its record would stay pending-rollback, which is a lock.`, object: null}] : [],
+		...isDenied('create') ? [{code: 'may-not-write' as const, message: `You lack permission to create ${resource} in ${facts.cluster.namespace}, so Helm cannot write its release record and would change nothing.`, object: null}] : [],
+		...isDenied('update') ? [{code: 'may-not-write' as const, message: `You lack permission to update ${resource} in ${facts.cluster.namespace}. Helm would apply all resources and leave the release locked in pending-rollback.`, object: null}] : [],
 	];
 };
 
 const onObject = (facts: RollbackFacts, {address, change, refusal}: PlannedObject): Stop | null => {
 	const isDenied = (verb: string): boolean => facts.denied.some(denied => denied.address === address && denied.verb === verb);
 	if (change === 'create' && refusal === null && isDenied('create')) {
-		return {code: 'may-not-write', message: 'You may not create it, and Helm acts as you: it stops there, and what comes after it is not written.', object: address};
+		return {code: 'may-not-write', message: 'You lack permission to create this resource. Helm would stop there and skip the remaining resources.', object: address};
 	}
 
 	if (change !== 'delete' || !isDenied('delete')) {
@@ -24,11 +27,11 @@ const onObject = (facts: RollbackFacts, {address, change, refusal}: PlannedObjec
 	}
 
 	return facts.helm?.major === 3
-		? {code: 'may-not-delete', message: 'You may not delete it. Helm 3 leaves the object, says nothing of it, and ends well; no revision lists it any more.', object: address}
-		: {code: 'may-not-write', message: 'You may not delete it, and Helm acts as you: it fails there, after everything else was written.', object: address};
+		? {code: 'may-not-delete', message: 'You lack permission to delete this resource. Helm 3 would report success and silently leave it behind, untracked.', object: address}
+		: {code: 'may-not-write', message: 'You lack permission to delete this resource. Helm would fail after applying everything else.', object: address};
 };
 
-/** Rights that the rollback takes and that the person lacks for certain; Helm finds out on the way, object by object. */
+/** Reports permissions that are known to be missing. Helm itself would find out only partway through the rollback. */
 export const rightsMissing: FindStops = (facts, _changes, objects) => [
 	...onRecords(facts),
 	...objects.map(object => onObject(facts, object)).filter(stop => stop !== null),

@@ -20,12 +20,11 @@ import type {
 } from '../types.ts';
 import {ourManager} from './our-manager.ts';
 
-/** What is written to a live object. */
 export type ObjectContent = Pick<ObjectPatch, 'changes' | 'disowned' | 'owned'>;
 
 const managedFields = '/metadata/managedFields';
 
-/** The change of one field of a live object, from what stands there; null where it is so already. `to` null takes the field away. */
+/** Returns null if the field already has the value. Passing null as `to` removes the field. */
 export const changeOf = (live: JsonValue, keys: readonly string[], to: JsonValue): ObjectChange | null => {
 	const pointer = pointerOf(keys);
 	const from = valueAtPointer(live, pointer)?.value ?? null;
@@ -39,7 +38,7 @@ export const changeOf = (live: JsonValue, keys: readonly string[], to: JsonValue
 		};
 };
 
-/** A live object as a write is held to it; null for one without uid or resourceVersion, such as one from a file. */
+/** Returns null for a resource without a UID or resourceVersion, such as one loaded from a file. */
 export const heldObject = ({apiVersion, kind, namespace, name}: ObjectName, live: JsonValue): HeldObject | null => {
 	const {uid, resourceVersion} = liveObjectOf(live) ?? {uid: null, resourceVersion: null};
 	return uid === null || resourceVersion === null
@@ -54,7 +53,7 @@ export const heldObject = ({apiVersion, kind, namespace, name}: ObjectName, live
 		};
 };
 
-/** Plans one patch of a live object. `disowned` are the writers whose hold on its fields ends. */
+/** `disowned` lists the field managers to remove from `managedFields`. */
 export const patchOf = (target: HeldObject, changes: readonly ObjectChange[], disowned: readonly ManagerReference[] = []): ObjectPatch => ({
 	subject: 'object',
 	object: addressOf(target),
@@ -66,7 +65,6 @@ export const patchOf = (target: HeldObject, changes: readonly ObjectChange[], di
 	owned: [],
 });
 
-/** Plans the deletion of a live object. */
 export const deletionOf = (target: HeldObject, propagation: Propagation): ObjectPatch => ({
 	subject: 'object',
 	object: addressOf(target),
@@ -78,23 +76,22 @@ export const deletionOf = (target: HeldObject, propagation: Propagation): Object
 	owned: [],
 });
 
-/** The entries of an object's `managedFields` as they stand there. */
 export const managedEntries = (live: JsonValue): readonly Mapping[] => {
 	const entries = valueAtPointer(live, managedFields)?.value ?? null;
 	return entries !== null && isList(entries) ? entries.filter(entry => isMapping(entry)) : [];
 };
 
-/** Whether an entry of `managedFields` is this writer's. Those of a subresource (`status`, `scale`) are a controller's or a command's own, and are never taken from them. */
+/** Subresource entries (`status`, `scale`) never match, so their managers keep ownership. */
 export const isEntryOf = (entry: Mapping, {manager, operation}: ManagerReference): boolean => entry['manager'] === manager
 	&& entry['operation'] === operation
 	&& (entry['subresource'] ?? '') === '';
 
-/** Mappings put into one another, as `fieldsV1` has them. */
+/** The nested structure of `fieldsV1`. */
 type FieldTree = {readonly [key: string]: FieldTree};
 
 const withField = (tree: FieldTree, [key, ...rest]: readonly string[]): FieldTree => key === undefined ? tree : {...tree, [`f:${key}`]: withField(tree[`f:${key}`] ?? {}, rest)};
 
-/** Our own entry for what a patch writes; none where it only takes away. */
+/** Builds helm-triage's `managedFields` entry. Empty if the patch only removes fields. */
 const ownEntry = (live: JsonValue, changes: readonly ObjectChange[]): readonly Mapping[] => {
 	const written = changes.filter(({to}) => to !== null);
 	let fields: FieldTree = {};
@@ -114,10 +111,11 @@ const ownEntry = (live: JsonValue, changes: readonly ObjectChange[]): readonly M
 };
 
 /**
-The operation on `managedFields`; none where nothing of it changes.
-
-It is never left empty. The API server takes an empty list for a client that does not know the field, and leaves everything; a list with one empty entry makes it forget who wrote what, and then the next server-side apply by whomever finds all fields held by `before-first-apply` (seen on 1.37.2). Of an object without any entry an update leaves none either, so ours is put there.
-*/
+ * Returns the operation that updates `managedFields`, if one is needed.
+ * The list must never be left empty. The API server ignores an empty list, and a list with one empty entry resets
+ * ownership, so the next server-side apply finds all fields owned by `before-first-apply` (verified on Kubernetes
+ * 1.37.2). An update adds no entry to a resource that has none, so helm-triage adds its own.
+ */
 const onManagers = (live: JsonValue, {changes, disowned, owned}: ObjectContent): JsonPatch => {
 	const entries = managedEntries(live);
 	const kept = entries.filter(entry => !disowned.some(reference => isEntryOf(entry, reference)));
@@ -128,7 +126,7 @@ const onManagers = (live: JsonValue, {changes, disowned, owned}: ObjectContent):
 		: [{op: entries.length === 0 ? 'add' : 'replace', path: managedFields, value: next}];
 };
 
-/** The mappings around a field that are not there yet, the outermost first. */
+/** Returns pointers to the field's missing parents, outermost first. */
 const missingAround = (live: JsonValue, pointer: string): readonly string[] => {
 	const keys = keysIn(pointer);
 	return keys.slice(0, -1).map((_, index) => pointerOf(keys.slice(0, index + 1))).filter(around => valueAtPointer(live, around) === null);
@@ -137,10 +135,9 @@ const missingAround = (live: JsonValue, pointer: string): readonly string[] => {
 const onField = (live: JsonValue, {pointer, from, to}: ObjectChange): JsonPatchOperation => to === null ? {op: 'remove', path: pointer} : {op: from === null && valueAtPointer(live, pointer) === null ? 'add' : 'replace', path: pointer, value: to};
 
 /**
-The JSON patch that writes a live object: first the tests that hold it to what was read (uid, resourceVersion, each old value), then the changes. That a field is not there cannot be tested by itself; the resourceVersion says so.
-
-`live` is the object as it was just read.
-*/
+ * Builds a JSON patch that tests the UID, resourceVersion and old values before making changes. JSON Patch cannot test
+ * that a field is absent, so the resourceVersion covers that case. `live` must be freshly read.
+ */
 export const jsonPatchOf = (live: JsonValue, content: ObjectContent): JsonPatch => {
 	const {uid, resourceVersion} = liveObjectOf(live) ?? {uid: null, resourceVersion: null};
 	const around = [...new Set(content.changes.filter(({to}) => to !== null).flatMap(({pointer}) => missingAround(live, pointer)))];
@@ -154,16 +151,18 @@ export const jsonPatchOf = (live: JsonValue, content: ObjectContent): JsonPatch 
 	];
 };
 
-/** How the fields of a patch stand in an object: as they were to be written, as they were before, or in some other way. */
+/** Whether the patched fields have their new values, their old values or neither. */
 export type Standing = 'as-written' | 'as-before' | 'other';
 
-/** How the fields of a patch stand in an object as it is now. One that changes no field stands as written. */
+/** A patch without field changes counts as applied. */
 export const standingIn = (live: JsonValue, {changes}: Pick<ObjectPatch, 'changes'>): Standing => {
 	const all = (side: 'from' | 'to'): boolean => changes.every(change => sameValue(valueAtPointer(live, change.pointer)?.value ?? null, change[side]));
 	return all('to') ? 'as-written' : (all('from') ? 'as-before' : 'other');
 };
 
-/** What an object says of itself without what controllers and the API server write to it all the time: when this is the same, nobody has changed it. */
+/**
+ * Removes fields that controllers and the API server update constantly, so that a comparison detects only real edits.
+ */
 export const withoutStatus = (live: JsonValue): JsonValue => {
 	if (!isMapping(live)) {
 		return live;

@@ -1,2 +1,2 @@
-/** The field manager that our writes carry, so that `managedFields` and a history show whose they are. */
+/** Identifies helm-triage's writes in `managedFields` and in the release history. */
 export const ourManager = 'helm-triage';

@@ -3,34 +3,33 @@ import type {JsonValue} from '../../record/types.ts';
 import type {Stranger} from '../outcome.ts';
 import type {Plan} from '../types.ts';
 
-/** Where a plan of our own writes stands: what is being done now, in this order. */
+/** The phases of a plan that writes directly to the Kubernetes API, in order. */
 export type WritePhase = 'verify' | 'backup' | 'write' | 'check' | 'watch' | 'done';
 
 /**
-A plan of our own writes under way and at its end: the same value is drawn while it runs and reported when it ends.
-
-Everything in it is raw: text passes the redactor where it is shown.
-*/
+ * The state of a plan that writes directly to the Kubernetes API, used for both live progress and the final report. Its
+ * text is not redacted until it is displayed.
+ */
 export type WriteOutcome = {
 	readonly plan: Plan;
 	readonly phase: WritePhase;
-	/** Folder of the saved records; null until they were saved. */
+	/** The backup directory. Null until the backup is written. */
 	readonly backup: string | null;
-	/** The id that `undo` takes; null until they were saved. */
+	/** The ID to pass to `undo`. Null until the backup is written. */
 	readonly backupId: string | null;
-	/** Titles of the writes that the API server has confirmed, in their order. */
+	/** Titles of the write steps that the API server confirmed, in order. */
 	readonly written: readonly string[];
 	readonly before: History;
-	/** The live objects that are written, whole, by address, as they were when they were saved; null stands for one that was not there. */
+	/** The target resources at backup time, keyed by address. Null means that the resource did not exist. */
 	readonly targets: ReadonlyMap<string, JsonValue>;
-	/** Null until the writes are done. */
+	/** Null until the writes complete. */
 	readonly after: History | null;
-	/** The live objects afterwards; null until the writes are done, and where they could not be read. */
+	/** The target resources after the writes. Null until then, or if they could not be read. */
 	readonly targetsAfter: ReadonlyMap<string, JsonValue> | null;
-	/** Writes of somebody else since the preview. */
+	/** Concurrent writes by other clients since the preview. */
 	readonly strangers: readonly Stranger[];
-	/** The watch of the records, in seconds; null when none is needed. */
+	/** Progress, in seconds, of watching the release records for late writes. Null if no watch is needed. */
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
-	/** What is true now, one sentence each. */
+	/** The resulting state, one sentence per item. */
 	readonly facts: readonly string[];
 };

@@ -6,13 +6,11 @@ import {recordAddress} from './record-address.ts';
 
 const statusPath = 'info.status';
 const descriptionPath = 'info.description';
-/** Where the path of a label begins. */
 export const labelPrefix = 'metadata.labels.';
 
-/** A change of one field, none where it has that value already. */
+/** Empty if the field already has the value. */
 export const changed = (path: string, from: JsonValue, to: JsonValue): readonly PlannedChange[] => from === to ? [] : [{path, from, to}];
 
-/** Plans the write of some fields of a record. */
 export const recordPatch = ({record}: Pick<Revision, 'record'>, changes: readonly PlannedChange[]): RecordPatch => ({
 	subject: 'record',
 	object: recordAddress(record.object),
@@ -20,7 +18,7 @@ export const recordPatch = ({record}: Pick<Revision, 'record'>, changes: readonl
 	changes,
 });
 
-/** The write that gives a record another status: body and label together. */
+/** Changes the status in the payload and the label together. */
 export const statusPatch = (revision: Revision, status: 'failed' | 'deployed' | 'superseded', description: string | null): RecordPatch => {
 	const release = revision.record.decoded?.release ?? null;
 	return recordPatch(revision, [
@@ -30,7 +28,6 @@ export const statusPatch = (revision: Revision, status: 'failed' | 'deployed' | 
 	]);
 };
 
-/** Takes a record away; what it held is in the backup. */
 export const removalPatch = (revision: Revision): RecordPatch => ({
 	subject: 'record',
 	object: recordAddress(revision.record.object),
@@ -38,7 +35,7 @@ export const removalPatch = (revision: Revision): RecordPatch => ({
 	changes: [],
 });
 
-/** What a patch changes in body and labels of the record, to be written. */
+/** Splits a patch into payload changes and label changes. */
 export const changesIn = ({changes}: RecordPatch): RecordChanges => ({
 	body: changes.filter(({path}) => !path.startsWith(labelPrefix)).map(({path, to}) => ({path: path.split('.'), value: to})),
 	labels: Object.fromEntries(changes.filter(({path}) => path.startsWith(labelPrefix)).map(({path, to}) => [path.slice(labelPrefix.length), typeof to === 'string' ? to : JSON.stringify(to)])),

@@ -5,10 +5,9 @@ import type {PlanStep} from '../types.ts';
 import {recordAddress} from './record-address.ts';
 import {changesIn} from './record-patch.ts';
 
-/** What a record is refused for that would grow over what the API server stores. */
-export const tooLargeStop = (name: string, bytes: number): Stop => ({code: 'record-too-large', message: `The record would have ${bytes} bytes, and the API server stores at most 1048576.`, object: name});
+export const tooLargeStop = (name: string, bytes: number): Stop => ({code: 'record-too-large', message: `The release record would be ${bytes} bytes, which exceeds the API server limit of 1048576.`, object: name});
 
-/** Records that would grow over what the API server stores, by what is written into them. */
+/** Reports release records that would exceed the API server's size limit after patching. */
 export const tooLarge = (steps: readonly PlanStep[], records: readonly Revision[]): readonly Stop[] => steps.flatMap(({patch}): Stop[] => {
 	const written = records.find(({record}) => patch?.subject === 'record' && patch.operation === 'patch' && patch.object === recordAddress(record.object));
 	const release = written?.record.decoded?.release ?? null;
