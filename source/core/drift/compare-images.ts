@@ -3,7 +3,7 @@ import {stepInto, valueAt} from './fields/steps.ts';
 import {namedItems, podSpecOf} from './next/pod-spec.ts';
 import type {ObjectDrift} from './types.ts';
 
-/** A container of a stored workload: the image that is stored, and the one that its live object asks for; null where there is no such object or container, or where it could not be read. */
+/** A container's stored and live image. `live` is null if the resource or container is missing or unreadable. */
 export type ImageMatch = {
 	readonly address: string;
 	readonly container: string;
@@ -16,7 +16,7 @@ const imageAt = (container: JsonValue): string | null => {
 	return typeof image === 'string' ? image : null;
 };
 
-/** The images of an object's containers by their names, init containers included. */
+/** Maps container names to images, including init containers. */
 const imagesOf = (object: JsonValue): ReadonlyMap<string, string> => {
 	const spec = podSpecOf(object);
 	const paths = spec === null ? [] : ['initContainers', 'containers'].flatMap(list => namedItems(object, [...spec, list]));
@@ -27,7 +27,6 @@ const imagesOf = (object: JsonValue): ReadonlyMap<string, string> => {
 	}));
 };
 
-/** Lays the images of stored workloads beside those of their live objects. */
 export const compareImages = (objects: ReadonlyArray<Pick<ObjectDrift, 'address' | 'document' | 'live'>>): readonly ImageMatch[] => objects.flatMap(({address, document, live}) => {
 	const stored = imagesOf(document?.value ?? null);
 	const running = stored.size === 0 ? new Map<string, string>() : imagesOf(live);

@@ -16,27 +16,25 @@ import type {DriftWarning, Extra, Folded, RawChange} from './types.ts';
 import {createWalk, type Ground} from './walk.ts';
 import {duplicateWarnings, leftWarning, objectWarnings} from './warnings.ts';
 
-/** What two sides of one object are compared by. */
 export type Sides = {
-	/** What is stored, with what Helm adds when it applies: `desiredOf`. */
+	/** The stored document plus the metadata that Helm adds on apply. See `buildDesiredObject`. */
 	readonly desired: JsonValue;
 	readonly live: JsonValue;
-	/** `readManagedFields` of the live object. */
+	/** The parsed `managedFields` of the live resource. */
 	readonly managers: readonly ManagedEntry[];
-	/** The first that gives a reason folds a difference. */
+	/** Tried in order. The first one to return a reason marks the difference as ignored. */
 	readonly folds: readonly Fold[];
 	readonly surroundings: Surroundings;
 };
 
-/** How a live object stands to the stored one. */
 export type Comparison = {
-	/** What is drift, in the stored order. */
+	/** The differences that count as drift, in manifest order. */
 	readonly changes: readonly RawChange[];
 	readonly folded: readonly Folded[];
-	/** What others added. */
+	/** Live-only fields that do not count as drift, usually added by other field managers. */
 	readonly extras: readonly Extra[];
 	readonly warnings: readonly DriftWarning[];
-	/** The manager that writes the object for its release; null where nobody can be told. */
+	/** The field manager that applies the release, or null if it cannot be determined. */
 	readonly ours: string | null;
 };
 
@@ -45,7 +43,7 @@ type Judged =
 	| {readonly as: 'folded'; readonly folded: Folded}
 	| {readonly as: 'extra'; readonly extra: Extra; readonly left: boolean};
 
-/** The text under a key of an object; empty where there is none. */
+/** Returns the string at `key`, or an empty string if there is none. */
 export const textOf = (object: JsonValue, key: string): string => {
 	const value = isMapping(object) && Object.hasOwn(object, key) ? object[key] : null;
 	return typeof value === 'string' ? value : '';
@@ -53,14 +51,14 @@ export const textOf = (object: JsonValue, key: string): string => {
 
 const holderOf = (judged: Judged): string => judged.as === 'extra' ? `extra ${judged.extra.blame?.manager ?? ''}` : judged.as;
 
-/** Whether the parts of a live-only thing are all one writer's, so that the thing may be told as one. */
+/** Whether all children of a live-only field have the same owner, so they can be reported as one difference. */
 const isOne = (parts: readonly Judged[], {change: {path}}: Difference, managers: readonly ManagedEntry[]): boolean => {
 	const rest = parts.filter(({as}) => as !== 'folded');
 	const isUniform = new Set(rest.map(holderOf)).size === 1 && !rest.some(part => part.as === 'extra' && part.left);
 	return isUniform && (rest.length === parts.length || managers.some(({owns}) => owns(path)));
 };
 
-/** Folds and judges one difference after the other. */
+/** Creates a function that classifies each difference as drift, an ignored difference or an extra field. */
 const createJudge = (ground: ExtraGround & Ground, context: FoldGround, folds: readonly Fold[]) => {
 	const judge = (difference: Difference): readonly Judged[] => {
 		const {change, standing} = difference;
@@ -86,10 +84,11 @@ const createJudge = (ground: ExtraGround & Ground, context: FoldGround, folds: r
 };
 
 /**
-Compares a live object with what its release stores, and tells what is drift, what only looks like it and why, and what others added.
-
-Structural, by the schema of 1.37.2 and what `managedFields` show; needs nothing but the two objects. Values compare by their JSON type, numbers as numbers. Only what is stored is compared; live-only fields are judged by who holds them: `judgeExtra`.
-*/
+ * Compares a live resource with its stored manifest and separates drift from ignored differences and extra fields.
+ *
+ * The comparison is structural and makes no API calls: it uses the Kubernetes 1.37.2 schema and `managedFields`. Values
+ * are compared by JSON type. Live-only fields are classified by their owner; see `classifyExtraField`.
+ */
 export function compareObjects({desired, live, managers, folds, surroundings}: Sides): Comparison {
 	const [apiVersion, kind] = [textOf(desired, 'apiVersion'), textOf(desired, 'kind')];
 	const group = groupOf(apiVersion);

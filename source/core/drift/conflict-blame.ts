@@ -4,12 +4,12 @@ import {writerWords} from './fields/writers.ts';
 import type {FieldPath, Segment} from './path.ts';
 import type {Blame} from './types.ts';
 
-/** A field that another manager holds with another value, as the server says it. */
+/** A server-side apply conflict, as reported by the API server. */
 export type ServerConflict = {
-	/** Empty where the server's words could not be read. */
+	/** Empty if the server's message could not be parsed. */
 	readonly manager: string;
 	readonly subresource: string | null;
-	/** Null for a manager that applies: the server names the version of updates alone. */
+	/** Null for an `Apply` manager, because the server reports the version only for `Update` managers. */
 	readonly apiVersion: string | null;
 	/** As the server prints it: `.spec.template.spec.containers[name="api"].image`. */
 	readonly path: string;
@@ -31,14 +31,18 @@ const segmentText = (segment: Segment): string => {
 		: `[=${scalar(segment.value)}]`;
 };
 
-/** A path as the API server prints it: dots in keys look like steps (`.metadata.annotations.meta.helm.sh/release-name`), so it is compared and never read. */
+/**
+ * Formats a path as the API server does. The result can be compared but not parsed, because dots in keys are not
+ * escaped (`.metadata.annotations.meta.helm.sh/release-name`).
+ */
 export const serverPath = (path: FieldPath): string => path.map(segment => segmentText(segment)).join('');
 
 const isBelow = (path: string, around: string): boolean => path === around || (path.startsWith(around) && /^[.\[]/v.test(path.slice(around.length)));
 
 /**
-Who holds a field by the conflicts of an apply that was not forced; null where none of them is about it. The time comes from the writer's entry in `managedFields`, since the server does not say it.
-*/
+ * Finds a field's owner in the conflicts of an unforced apply, or returns null if no conflict involves the field.
+ * Conflicts have no timestamp, so the time comes from `managedFields`.
+ */
 export const blameByConflicts = (conflicts: readonly ServerConflict[], managers: readonly ManagedEntry[], path: FieldPath): Blame | null => {
 	const text = serverPath(path);
 	const found = conflicts.find(conflict => conflict.manager !== '' && (isBelow(text, conflict.path) || isBelow(conflict.path, text)));

@@ -1,29 +1,30 @@
 import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
 
-/** Whose the object is, and whether its kind lives in a namespace. */
 export type Owner = {
 	/** The release's name and namespace. */
 	readonly release: string;
 	readonly namespace: string;
-	/** By discovery: `isNamespaced`. */
+	/** Whether the kind is namespaced, according to API discovery. */
 	readonly namespaced: boolean;
 };
 
-/** The label by which Helm knows what it manages. */
+/** The label that marks a resource as managed by Helm. */
 export const managedByLabel = 'app.kubernetes.io/managed-by';
 
-/** The annotations that name the release of an object. */
 export const releaseNameAnnotation = 'meta.helm.sh/release-name';
 export const releaseNamespaceAnnotation = 'meta.helm.sh/release-namespace';
 
 const merged = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({...value !== undefined && isMapping(value) && value, ...added});
 
 /**
-What Helm applies for a stored document: the document with the managed-by label, the two release annotations, and the namespace of a namespaced kind.
-
-The marks win over what the chart says at their place, in install, upgrade and rollback (`setMetadataVisitor` with force, both majors); a namespace of the chart's own stays, and that of a cluster-scoped kind is dropped, as the API server drops it. Hooks and the files of `crds/` get none of this (seen on 3.22.0 and 4.3.1), so they do not come here. Something that is no mapping comes back as it is.
-*/
+ * Builds the resource that Helm applies for a stored document by adding the managed-by label, the two release
+ * annotations and, for namespaced kinds, the namespace. Non-object input is returned unchanged.
+ *
+ * Ownership metadata overrides the chart on install, upgrade and rollback (`setMetadataVisitor` with force in Helm 3
+ * and 4). A namespace set by the chart is kept, except on cluster-scoped kinds, where the API server drops it. Do not
+ * pass hooks or `crds/` files: Helm adds nothing to them (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const desiredOf = (document: JsonValue, {release, namespace, namespaced}: Owner): JsonValue => {
 	if (!isMapping(document)) {
 		return document;

@@ -2,21 +2,25 @@ import type {JsonValue} from '../record/types.ts';
 import type {RawChange} from './types.ts';
 
 /**
-What a difference is before anybody judged it.
-
-`stored`: what is stored is changed or missing. `added`: live alone, beside what is stored. `piece`: live alone, inside of what is written as one piece. `counted`: live alone and part of what is stored (an item of a list of one piece, a second item of one name). `order`: the same items in another order, which means nothing.
-*/
+ * The structural category of a difference, before normalization.
+ *
+ * - `stored`: a stored value was changed or removed.
+ * - `added`: a live-only field.
+ * - `piece`: a live-only field inside an atomic value.
+ * - `counted`: a live-only item that counts as drift, because the list is atomic or the merge key is a duplicate.
+ * - `order`: the same items were reordered in a list whose order does not matter.
+ */
 export type Standing = 'stored' | 'added' | 'piece' | 'counted' | 'order';
 
-/** A difference with what surrounds it. */
+/** A difference together with its parent values on both sides. */
 export type Difference = {
 	readonly change: RawChange;
 	readonly storedParent: JsonValue;
 	readonly liveParent: JsonValue;
-	/** The path with `[]` for any item of a list. */
+	/** The path with every list item replaced by `[]`. */
 	readonly shape: readonly string[];
 	readonly standing: Standing;
 };
 
-/** Items of a list that stand more than once under the same keys. */
+/** A merge key that occurs more than once in a list. */
 export type Duplicate = {readonly path: RawChange['path']; readonly name: string};

@@ -2,10 +2,10 @@ import type {Difference} from './difference.ts';
 import type {Fold, FoldContext} from './fold.ts';
 import type {Folded} from './types.ts';
 
-/** What all differences of one object share. */
+/** The context shared by all differences in one resource. */
 export type FoldGround = Omit<FoldContext, 'storedParent' | 'liveParent' | 'shape'>;
 
-/** The first reason to take a difference for none; null where there is none. Another order that means nothing is a reason of its own. */
+/** Returns the difference with the first reason to ignore it, or null if there is no such reason. */
 export const foldDifference = ({change, storedParent, liveParent, shape, standing}: Difference, ground: FoldGround, folds: readonly Fold[]): Folded | null => {
 	const context: FoldContext = {
 		...ground,
@@ -20,5 +20,5 @@ export const foldDifference = ({change, storedParent, liveParent, shape, standin
 		}
 	}
 
-	return standing === 'order' ? {...change, code: 'order', reason: 'the same items in another order, which means nothing here'} : null;
+	return standing === 'order' ? {...change, code: 'order', reason: 'only the order differs, and order does not matter in this list'} : null;
 };

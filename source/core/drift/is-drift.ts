@@ -3,5 +3,5 @@ import type {ObjectDrift} from './types.ts';
 
 const states: ReadonlySet<ObjectDrift['state']> = new Set(['differs', 'missing', 'foreign', 'unlisted']);
 
-/** Whether an object is not as it is stored, and nobody's rule says that this is all right. */
+/** Whether a resource deviates from the manifest and is not covered by an ignore rule. */
 export const isDrift = (object: Pick<ObjectDrift, 'state' | 'folded'>): boolean => states.has(object.state) && !isIgnoredWhole(object);

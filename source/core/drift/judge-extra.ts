@@ -10,7 +10,6 @@ import {placeOf} from './folds/shapes/place-of.ts';
 import {isHolder, isPiece} from './next/claims.ts';
 import type {Blame, Extra} from './types.ts';
 
-/** What is known of the object that a live-only field is in. */
 export type ExtraGround = {
 	readonly group: string;
 	readonly kind: string;
@@ -19,12 +18,14 @@ export type ExtraGround = {
 	readonly ours: string | null;
 };
 
-/** What a live-only field is: drift, or somebody else's business. `left` is a value that ours once set where the API has a default, and that a client-side write leaves. */
+/**
+ * `change` means drift. `left` marks a field with an API default that an earlier revision set and that client-side
+ * apply leaves behind.
+ */
 export type ExtraVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: Extra; readonly left: boolean};
 
 const defaulted: ReadonlySet<string> = new Set(defaultNames);
 
-/** Whether the API server fills a field in where it is left out, so that there is always a value. */
 const hasDefault = ({group, kind}: ExtraGround, shape: readonly string[]): boolean => {
 	const place = placeOf(group, kind, shape);
 	return place?.part === 'field' && defaulted.has(`${place.type}.${place.field}`);
@@ -32,10 +33,10 @@ const hasDefault = ({group, kind}: ExtraGround, shape: readonly string[]): boole
 
 const dataNames = ['data', 'binaryData', 'stringData'];
 
-/** Whether a field at the top of an object is the data of a ConfigMap or Secret. */
+/** Whether a top-level field contains ConfigMap or Secret data. */
 export const isDataName = (group: string, kind: string, name: string): boolean => group === '' && (kind === 'ConfigMap' || kind === 'Secret') && dataNames.includes(name);
 
-/** Whether a chart left an object's data open, for a controller to fill in. */
+/** Whether the chart leaves the data empty, typically for a controller to populate. */
 const isLeftOpen = (desired: JsonValue): boolean => dataNames.every(name => {
 	const data = valueAt(desired, [name])?.value ?? null;
 	return !isMapping(data) || Object.keys(data).length === 0;
@@ -44,17 +45,22 @@ const isLeftOpen = (desired: JsonValue): boolean => dataNames.every(name => {
 const isProgram = (blame: Blame | null, ours: string | null): boolean => blame !== null && blame.manager !== null && blame.manager !== ours && !blame.manager.startsWith('kubectl');
 
 /**
-Whether a field that only the live object has is drift, and whose it is otherwise.
-
-Drift is: a key in the data of a ConfigMap or Secret, whoever put it there (unless the chart stores no data and a program filled it in); what stands inside of a thing that is written as one piece, such as a selector or a rule; and what ours alone holds and no longer stores.
-
-Not drift: what another manager holds or nobody does. Nor what cannot be told from a default: a field of a custom resource that ours holds by a client-side write, which books the defaults of the definition on the writer too (seen on 1.37.2), and one that stands in a list which ours wrote as one piece.
-*/
+ * Decides whether a live-only field is drift, and finds its owner if it is not.
+ *
+ * These are drift:
+ * - ConfigMap and Secret keys, unless the chart has no data and a controller populated it.
+ * - Fields inside an atomic value, such as a selector or an RBAC rule.
+ * - Fields owned only by the release's field manager that are no longer in the manifest.
+ *
+ * Fields with another owner or no owner are not drift. Neither are possible defaults: fields in an atomic list that the
+ * release wrote, and custom resource fields that it wrote client-side, because the writer also becomes the owner of CRD
+ * defaults (verified on Kubernetes 1.37.2).
+ */
 export const judgeExtra = ({change: {path, live}, shape, standing}: Difference, ground: ExtraGround): ExtraVerdict => {
 	const {group, kind, desired, managers, ours} = ground;
 	const blame = blameOf(managers, path, ours);
 	const extra = (by: Blame | null, left = false): ExtraVerdict => ({as: 'extra', extra: {path, live, blame: by}, left});
-	// A key that nothing fills in by itself
+	// Data keys are never defaulted, so someone must have added this one.
 	if (shape.length === 2 && isDataName(group, kind, shape[0]!)) {
 		return isLeftOpen(desired) && isProgram(blame, ours) ? extra(blame) : {as: 'change'};
 	}

@@ -5,7 +5,6 @@ import {listFormOf} from './merge-keys.ts';
 import type {FieldPath, Segment} from './path.ts';
 import type {Ground} from './walk.ts';
 
-/** A value with nothing below it, at its place. */
 export type Leaf = {readonly path: FieldPath; readonly value: JsonValue};
 
 const itemSegments = (list: readonly JsonValue[], shape: readonly string[], {group, kind, proven}: Ground): ReadonlyArray<readonly [Segment, JsonValue]> => {
@@ -14,11 +13,7 @@ const itemSegments = (list: readonly JsonValue[], shape: readonly string[], {gro
 	return (byForm ?? matchByPosition(list, [])).matches.map(({segment, stored}) => [segment, list[stored!]!] as const);
 };
 
-/**
-The leaves of an object: values, and lists and mappings that are empty. Steps into lists are by merge keys where the list has them.
-
-@yields Leaves in the object's own order.
-*/
+/** Yields scalars and empty collections in document order. Paths identify list items by merge keys where possible. */
 export function * leavesOf(value: JsonValue, ground: Ground, path: FieldPath = [], shape: readonly string[] = []): Generator<Leaf> {
 	if (isMapping(value)) {
 		let isEmpty = true;

@@ -3,29 +3,28 @@ import {isList, isMapping} from '../record/json-kinds.ts';
 import {sameValue} from '../record/same-value.ts';
 import type {Segment} from './path.ts';
 
-/** Two items of a list that are the same one, or an item that only one side has (the other index is null). */
+/** The indexes of a list item on both sides. An index is null if the item is missing on that side. */
 export type Match = {
 	readonly stored: number | null;
 	readonly live: number | null;
 	readonly segment: Segment;
-	/** A live item under the keys of a stored one that has its own already. */
+	/** Whether this live item repeats the merge key of an item that is already matched. */
 	readonly duplicate: boolean;
 };
 
 export type Matches = {
 	readonly matches: readonly Match[];
-	/** Whether the items that both sides have stand in another order. */
+	/** Whether the items common to both sides were reordered. */
 	readonly moved: boolean;
-	/** What names the items that stand more than once on one side. */
+	/** The keys that occur more than once on either side. */
 	readonly duplicates: readonly string[];
 };
 
-// What the API takes a merge key for that is left out or empty
 const leftOut: Readonly<Record<string, JsonValue>> = {protocol: 'TCP'};
 
 type Keyed = {readonly name: string; readonly segment: Segment; readonly index: number};
 
-/** The merge keys of a list's item with their values, left-out ones as the API takes them; null where one is missing or is no plain value. */
+/** Returns an item's merge keys with API defaults applied, or null if a key is missing or is not a scalar. */
 export const keysOf = (item: JsonValue, keys: readonly string[]): ReadonlyArray<readonly [string, JsonValue]> | null => {
 	if (!isMapping(item)) {
 		return null;
@@ -38,7 +37,7 @@ export const keysOf = (item: JsonValue, keys: readonly string[]): ReadonlyArray<
 	return values.every(([, value]) => value !== null && typeof value !== 'object') ? values : null;
 };
 
-/** Null where an item has no keys, so that nothing can be told by them. */
+/** Returns null if any item lacks its merge keys. */
 const keyed = (list: readonly JsonValue[], keys: readonly string[]): readonly Keyed[] | null => {
 	const items = list.map((item, index) => {
 		const values = keysOf(item, keys);
@@ -49,9 +48,7 @@ const keyed = (list: readonly JsonValue[], keys: readonly string[]): readonly Ke
 
 const valued = (list: readonly JsonValue[]): readonly Keyed[] => list.map((value, index) => ({name: JSON.stringify(value), segment: {value}, index}));
 
-/**
-Whether all of a stored value stands in a live one, strictly. What the live one has besides does not count: the server fills in much.
-*/
+/** Whether the stored value is a subset of the live one. Extra live fields are allowed, since many are defaults. */
 export const covers = (live: JsonValue, stored: JsonValue): boolean => {
 	if (isMapping(stored)) {
 		return isMapping(live) && Object.keys(stored).every(key => stored[key] === null || (Object.hasOwn(live, key) && covers(live[key]!, stored[key]!)));
@@ -62,12 +59,13 @@ export const covers = (live: JsonValue, stored: JsonValue): boolean => {
 		: sameValue(stored, live);
 };
 
-// What is looked at pair by pair at most: a list of one piece has dozens of items, and only a made-up one thousands
+// Bounds the quadratic search. Real atomic lists have dozens of items, not thousands.
 const mostLooks = 250_000;
 
 /**
-Finds for each stored item a live one of its own that has all of it; null where none is left. What is the same to the letter goes first; of long lists that is all.
-*/
+ * For each stored item, returns the index of a distinct live item that contains it, or null. Exact matches take
+ * priority, and very long lists use only exact matches.
+ */
 const agreeing = (stored: readonly JsonValue[], live: readonly JsonValue[]): ReadonlyArray<number | null> => {
 	const byText = Map.groupBy(live.keys(), index => JSON.stringify(live[index]));
 	const found = stored.map(item => byText.get(JSON.stringify(item))?.shift() ?? null);
@@ -86,7 +84,7 @@ const agreeing = (stored: readonly JsonValue[], live: readonly JsonValue[]): Rea
 
 type Lists = {readonly storedList: readonly JsonValue[]; readonly liveList: readonly JsonValue[]};
 
-/** Pairs the items of one name: those that agree first, then by position. */
+/** Pairs items that share a key, first by content and then by position. */
 const paired = (stored: readonly Keyed[], live: readonly Keyed[], {storedList, liveList}: Lists): ReadonlyArray<readonly [Keyed | null, Keyed | null]> => {
 	const isOnly = stored.length <= 1 && live.length <= 1;
 	const first = isOnly
@@ -123,10 +121,10 @@ const matched = (stored: readonly JsonValue[], live: readonly JsonValue[], store
 };
 
 /**
-Pairs the items of two lists by merge keys, in the stored order, live-only items last; null where an item lacks a key, so that only positions are left.
-
-A name that stands more than once is matched with itself alone, what agrees first, then by position, and its steps are positions, since its keys name no single item.
-*/
+ * Pairs list items by merge keys in manifest order, with live-only items last. Returns null if an item lacks a key.
+ *
+ * Items with a duplicate key are matched among themselves and addressed by index, because their key is ambiguous.
+ */
 export const matchByKeys = (stored: readonly JsonValue[], live: readonly JsonValue[], keys: readonly string[]): Matches | null => {
 	const [storedItems, liveItems] = [keyed(stored, keys), keyed(live, keys)];
 	return storedItems === null || liveItems === null ? null : matched(stored, live, storedItems, liveItems);
@@ -137,7 +135,7 @@ export const matchByValue = (stored: readonly JsonValue[], live: readonly JsonVa
 
 const inOneOrder = (matches: readonly Match[]): Matches => ({matches, moved: false, duplicates: []});
 
-/** Pairs the items of a list that means the same in any order, where each stored item stands in the live list and none is left; null otherwise. */
+/** Pairs the items of an unordered list. Returns null unless every item on both sides has a match. */
 export const matchInAnyOrder = (stored: readonly JsonValue[], live: readonly JsonValue[]): Matches | null => {
 	if (stored.length !== live.length) {
 		return null;
@@ -153,8 +151,9 @@ export const matchInAnyOrder = (stored: readonly JsonValue[], live: readonly Jso
 };
 
 /**
-Pairs the items of a list of one piece by position. Where one side has more, what is the same at both ends stays paired, so that an item put in at the front is one difference.
-*/
+ * Pairs the items of an atomic list by index. If the lengths differ, the common prefix and suffix stay paired, so that
+ * inserting an item produces a single difference.
+ */
 export const matchByPosition = (stored: readonly JsonValue[], live: readonly JsonValue[]): Matches => {
 	const shorter = Math.min(stored.length, live.length);
 	let tail = 0;

@@ -2,29 +2,28 @@ import type {HealthWord} from '../health/types.ts';
 import {compareImages, type ImageMatch} from './compare-images.ts';
 import type {ObjectDrift} from './types.ts';
 
-/** How far the objects of one revision's manifest are live, and how they do. */
+/** How closely the live resources match one revision's manifest, and how many are ready. */
 export type MatchScore = {
 	readonly revision: number;
-	/** What the manifest lists; all counts below are of these. */
+	/** The number of resources in the manifest. The other counts are subsets of it. */
 	readonly objects: number;
 	readonly equal: number;
-	/** Other fields, or another release's marks. */
+	/** Resources that have drifted or are not owned by this release. */
 	readonly differs: number;
 	readonly missing: number;
-	/** Could not be read. */
+	/** Resources that could not be read. */
 	readonly unknown: number;
 	readonly ready: number;
-	/** Addresses of the equal ones, so that two revisions can be laid side by side. */
+	/** The addresses of the matching resources, for comparing the scores of two revisions. */
 	readonly equalTo: readonly string[];
-	/** Every container of its workloads, with the image that its live object asks for. */
+	/** The stored and live image of every workload container. */
 	readonly images: readonly ImageMatch[];
-	/** Whether every object is equal and ready; `unknown` where nothing speaks against it and something could not be read. */
+	/** Whether every resource matches and is ready. `unknown` if that depends on something that could not be read. */
 	readonly whole: 'yes' | 'no' | 'unknown';
 };
 
 type Compared = Pick<ObjectDrift, 'address' | 'state' | 'health' | 'document' | 'live'>;
 
-/** Objects without a state of their own are ready as soon as they are there. */
 const wordOf = ({health}: Compared): HealthWord => health?.status ?? 'unknown';
 
 const wholeOf = (listed: readonly Compared[]): MatchScore['whole'] => {
@@ -37,10 +36,10 @@ const wholeOf = (listed: readonly Compared[]): MatchScore['whole'] => {
 };
 
 /**
-Counts how far a revision is live, from the comparison of its manifest with the cluster. What carries the release's marks and stands in no manifest is not counted.
-
-An empty manifest is never whole: nothing about it can be seen live.
-*/
+ * Scores how much of a revision is live. Resources that are not in its manifest are not counted.
+ *
+ * An empty manifest never counts as fully live, because there is nothing to verify.
+ */
 export const matchScore = (revision: number, compared: readonly Compared[]): MatchScore => {
 	const listed = compared.filter(({state}) => state !== 'unlisted');
 	const inState = (...states: ReadonlyArray<Compared['state']>): readonly Compared[] => listed.filter(({state}) => states.includes(state));

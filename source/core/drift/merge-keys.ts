@@ -1,13 +1,13 @@
 import {placeOf} from './folds/shapes/place-of.ts';
 import type {Place} from './folds/shapes/types.ts';
 
-/** How the items of a list are told apart: by merge keys, by their own values, or by position, when the list is one piece. */
+/** How list items are identified: by merge keys, by value (sets) or by index (atomic lists). */
 export type ListForm =
 	| {readonly by: 'keys'; readonly keys: readonly string[]}
 	| {readonly by: 'value'}
 	| {readonly by: 'position'};
 
-// `x-kubernetes-list-map-keys` of the OpenAPI document of 1.37.2, by Go type and field
+// From `x-kubernetes-list-map-keys` in the Kubernetes 1.37.2 OpenAPI schema.
 const keyed: Readonly<Record<string, string>> = {
 	name: [
 		'Container.env',
@@ -41,7 +41,7 @@ const keyed: Readonly<Record<string, string>> = {
 	rule: 'JSONSchemaProps.x-kubernetes-validations',
 };
 
-// `x-kubernetes-list-type: set` of the same document
+// Fields with `x-kubernetes-list-type: set` in the OpenAPI schema.
 const sets: ReadonlySet<string> = new Set([
 	'CSIDriverSpec.volumeLifecycleModes',
 	'ContainerRestartRuleOnExitCodes.values',
@@ -60,7 +60,7 @@ const sets: ReadonlySet<string> = new Set([
 
 const keysByField: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(keyed).flatMap(([keys, fields]) => fields.split(' ').map(field => [field, keys.split(' ')] as const)));
 
-// `x-kubernetes-map-type: atomic` of types and of fields in the same document
+// Types and fields with `x-kubernetes-map-type: atomic` in the OpenAPI schema.
 const pieceTypes: ReadonlySet<string> = new Set([
 	'ConfigMapKeySelector',
 	'CrossVersionObjectReference',
@@ -97,7 +97,7 @@ const pieceFields: ReadonlySet<string> = new Set([
 	'ServiceSpec.selector',
 ]);
 
-// Lists of one piece whose items mean the same in any order
+// Atomic lists whose order does not matter.
 const orderless: ReadonlySet<string> = new Set([
 	'Capabilities.add',
 	'Capabilities.drop',
@@ -144,14 +144,15 @@ const nameOf = ({type, field}: Place): string => `${type}.${field}`;
 
 const inOrder: ReadonlySet<string> = new Set(['PodSpec.initContainers']);
 
-/** Lists of custom resources, and of what the table does not know, whose merge keys `managedFields` show; the key is the shape of the list as JSON. */
+/** List types inferred from `managedFields` for lists outside the built-in schema, keyed by JSON-encoded path. */
 export type ProvenLists = ReadonlyMap<string, ListForm>;
 
 /**
-How the items of a list are told apart, by the schema of 1.37.2, else by what `managedFields` show, else by position.
-
-Where the schema for a merge by the server and the one for Helm's own patches differ (ports: with and without protocol), the server's counts, since it tells more items apart.
-*/
+ * Determines a list's type from the Kubernetes 1.37.2 schema, then from `managedFields`, and defaults to atomic.
+ *
+ * Where server-side apply and strategic merge patch use different keys (ports with or without the protocol), the
+ * server-side keys are used because they are more specific.
+ */
 export const listFormOf = (group: string, kind: string, shape: readonly string[], proven: ProvenLists): ListForm => {
 	const place = placeOf(group, kind, shape);
 	const keys = place?.part === 'field' ? keysByField.get(nameOf(place)) : undefined;
@@ -162,19 +163,21 @@ export const listFormOf = (group: string, kind: string, shape: readonly string[]
 	return place?.part === 'field' && sets.has(nameOf(place)) ? {by: 'value'} : proven.get(JSON.stringify(shape)) ?? {by: 'position'};
 };
 
-/** Whether a list of one piece means the same in any order. */
 export const isOrderless = (group: string, kind: string, shape: readonly string[]): boolean => {
 	const place = placeOf(group, kind, shape);
 	return place?.part === 'field' && orderless.has(nameOf(place));
 };
 
-/** Whether a list with merge keys means something else in another order: init containers run one after the other. */
+/** Whether order matters in a list with merge keys. Init containers, for example, run in sequence. */
 export const isSequence = (group: string, kind: string, shape: readonly string[]): boolean => {
 	const place = placeOf(group, kind, shape);
 	return place?.part === 'field' && inOrder.has(nameOf(place));
 };
 
-/** Whether a mapping is one piece, as a selector is: a key more makes it another one. A reference of a volume to its claim is filled in by a controller, key by key. */
+/**
+ * Whether a map is atomic, like a selector, where adding a key changes the whole value. A PersistentVolume's `claimRef`
+ * is excluded because a controller adds keys to it.
+ */
 export const isPiece = (group: string, kind: string, shape: readonly string[]): boolean => {
 	const place = placeOf(group, kind, shape);
 	if (place === null || nameOf(place) === 'PersistentVolumeSpec.claimRef') {

@@ -3,23 +3,24 @@ import {helmManager} from './fields/ours.ts';
 import type {Marks} from './marks.ts';
 import type {DriftWarning, Folded, ObjectDrift, RawChange} from './types.ts';
 
-/** Whose an object should be. */
 export type ReleaseName = {readonly release: string; readonly namespace: string};
 
-/** A person's tool, which renders no charts: an object that it made was made by hand. */
+/** kubectl does not render charts, so a resource that it created was created manually. */
 const isByHand = (ours: string | null): boolean => ours?.startsWith('kubectl') ?? false;
 
 /**
-Whether a live object belongs to somebody else, in one sentence: it names another release, or it has no marks and was made by hand. Null where it is this release's, or where nobody can tell.
-
-Helm itself asks for the label and both annotations, and takes what lacks one of them for somebody else's (`checkOwnership` of `pkg/action/validate.go`, both majors). A mark that is missing beside others is a difference of its own here.
-*/
+ * Explains why a live resource does not belong to this release: another release owns it, or it was created manually
+ * without ownership metadata. Returns null if it belongs to this release or its owner is unknown.
+ *
+ * Helm 3 and 4 are stricter and require the label and both annotations (`checkOwnership` in `pkg/action/validate.go`).
+ * Here, partially missing metadata is reported as ordinary drift.
+ */
 export const foreignBecause = ({release, namespace}: Marks, mine: ReleaseName, ours: string | null): string | null => {
 	if (release === null) {
-		return namespace === null && isByHand(ours) ? `The live object carries none of Helm's marks: ${ours!} made it.` : null;
+		return namespace === null && isByHand(ours) ? `The live resource has no Helm ownership metadata. It was created by ${ours!}.` : null;
 	}
 
-	return release === mine.release && (namespace ?? mine.namespace) === mine.namespace ? null : `The live object carries the marks of release ${namespace === null ? release : `${namespace}/${release}`}.`;
+	return release === mine.release && (namespace ?? mine.namespace) === mine.namespace ? null : `The live resource is owned by release ${namespace === null ? release : `${namespace}/${release}`}.`;
 };
 
 const annotationKeys: ReadonlySet<unknown> = new Set([releaseNameAnnotation, releaseNamespaceAnnotation]);
@@ -30,22 +31,22 @@ const isMark = (change: RawChange): boolean => isMissingAnnotation(change) || (c
 
 const noMarks: DriftWarning = {
 	code: 'no-marks',
-	message: 'The live object carries none of Helm\'s marks. The next upgrade puts them on if the deployed revision lists the object, and refuses to take it otherwise; an uninstall by Helm 4.3 leaves it.',
+	message: 'The live resource has no Helm ownership metadata. The next upgrade adds it if the resource is in the deployed revision, and fails otherwise. Helm 4.3 does not delete the resource on uninstall.',
 };
 
-/** What is left of an object's differences, and what became of its marks. */
 export type FoldedMarks = {readonly changes: readonly RawChange[]; readonly folded: readonly Folded[]; readonly warnings: readonly DriftWarning[]};
 
 /**
-Takes Helm's marks for no difference where the live object has none of them and nothing says that Helm or a person writes it: Argo CD and the like render a chart and apply it themselves. A warning says so.
-*/
+ * Ignores missing ownership metadata, with a warning, if neither Helm nor kubectl manages the resource. Tools such as
+ * Argo CD render a chart and apply it without that metadata.
+ */
 export const foldMarks = (changes: readonly RawChange[], ours: string | null): FoldedMarks => {
 	const isUnmarked = changes.filter(change => isMissingAnnotation(change)).length === annotationKeys.size;
 	if (!isUnmarked || ours === helmManager || isByHand(ours)) {
 		return {changes, folded: [], warnings: []};
 	}
 
-	const reason = ours === null ? 'the live object carries none of Helm\'s marks, and nothing in it says who writes it' : `${ours} writes this object, and adds none of Helm's marks`;
+	const reason = ours === null ? 'the live resource has no Helm ownership metadata and no known field manager' : `${ours} manages this resource and does not add Helm ownership metadata`;
 	return {
 		changes: changes.filter(change => !isMark(change)),
 		folded: changes.filter(change => isMark(change)).map(change => ({...change, code: 'no-marks', reason})),
@@ -53,7 +54,6 @@ export const foldMarks = (changes: readonly RawChange[], ours: string | null): F
 	};
 };
 
-/** The state of an object that is there. */
 export const stateOf = (changes: readonly RawChange[], foreign: string | null): ObjectDrift['state'] => {
 	if (foreign !== null) {
 		return 'foreign';

@@ -8,7 +8,6 @@ import {listFormOf} from './merge-keys.ts';
 import type {FieldPath, Segment} from './path.ts';
 import type {Ground} from './walk.ts';
 
-/** Whether a writer holds a thing as a whole and nobody holds a part of it. */
 const isHeldWhole = (managers: readonly ManagedEntry[], path: FieldPath): boolean => managers.some(({owns}) => owns(path)) && !managers.some(({ownsBelow}) => ownsBelow(path));
 
 const part = ({change, shape, standing}: Difference, segment: Segment, live: JsonValue): Difference => ({
@@ -30,8 +29,9 @@ const itemsOf = (live: readonly JsonValue[], {group, kind, proven}: Ground, shap
 };
 
 /**
-The parts of a live-only thing that may be different people's: keys of a mapping, items of a list with merge keys. None for a value, a list of one piece, an item of a list (a container is one thing), and what one writer holds as a whole.
-*/
+ * Splits a live-only map or keyed list into children that may have different owners. Scalars, atomic values and list
+ * items, such as a container, are not split.
+ */
 export const partsOf = (difference: Difference, ground: Ground & {readonly managers: readonly ManagedEntry[]}): readonly Difference[] => {
 	const {change: {path, live}, shape} = difference;
 	if (shape.at(-1) === '[]' || isHeldWhole(ground.managers, path)) {
@@ -45,5 +45,5 @@ export const partsOf = (difference: Difference, ground: Ground & {readonly manag
 	return isList(live) ? itemsOf(live, ground, shape)?.matches.map(match => part(difference, match.segment, live[match.live!]!)) ?? [] : [];
 };
 
-/** Whether the parts of a thing are things of their own, each told for itself: labels, annotations, data. */
+/** Whether the field is a map whose keys are reported individually, such as labels, annotations or data. */
 export const isCollection = ({group, kind}: Ground, {shape}: Difference): boolean => placeOf(group, kind, shape)?.shape.value.form === 'map';

@@ -1,17 +1,17 @@
 import type {JsonValue} from '../record/types.ts';
 
 /**
-One step into an object: a key of a mapping, a position of a list (zero-based), the merge keys that name a list's item, or the value that a set's item is.
-
-They are the `f:`, `i:`, `k:` and `v:` steps of `managedFields` (`fieldpath` of sigs.k8s.io/structured-merge-diff).
-*/
+ * One segment of a field path: a map key, a zero-based list index, a list item's merge keys or a set item's value.
+ *
+ * These correspond to `f:`, `i:`, `k:` and `v:` in `managedFields` (`fieldpath` in sigs.k8s.io/structured-merge-diff).
+ */
 export type Segment =
 	| string
 	| number
 	| {readonly keys: ReadonlyArray<readonly [name: string, value: JsonValue]>}
 	| {readonly value: JsonValue};
 
-/** The way from an object's root to a field. Keys stay whole, dots in them included. */
+/** The path from a resource's root to a field. Keys may contain dots. */
 export type FieldPath = readonly Segment[];
 
 const plainKey = /^[$A-Z_a-z][\w$\-]*$/v;
@@ -34,11 +34,10 @@ const printSegment = (segment: Segment, first: boolean): string => {
 };
 
 /**
-A path as screens and JSON write it: `metadata.labels["app.kubernetes.io/version"]`, `spec.template.spec.containers[name=api].image`, `ports[port=1935,protocol=UDP]`.
-
-A key that is no plain word stands in brackets and quotes.
-*/
+ * Formats a path for display and JSON output, such as `spec.template.spec.containers[name=api].image` or
+ * `ports[port=1935,protocol=UDP]`. Keys with special characters are quoted: `labels["app.kubernetes.io/version"]`.
+ */
 export const printPath = (path: FieldPath): string => path.map((segment, index) => printSegment(segment, index === 0)).join('');
 
-/** Whether a path leads to a field or to something inside of it. Steps are compared as they stand. */
+/** Whether `path` equals or starts with `prefix`. Segments are compared literally. */
 export const isAround = (around: FieldPath, path: FieldPath): boolean => around.length <= path.length && around.every((segment, index) => JSON.stringify(segment) === JSON.stringify(path[index]));

@@ -6,7 +6,7 @@ const formOf = (segment: Exclude<Segment, string | number>): ListForm => 'keys' 
 	? {by: 'keys', keys: segment.keys.map(([name]) => name)}
 	: {by: 'value'};
 
-/** Adds the lists that one path leads through. */
+/** Records the type of every keyed list or set along a path. */
 const addLists = (lists: Map<string, ListForm>, path: FieldPath): void => {
 	const shape: string[] = [];
 	for (const segment of path) {
@@ -24,7 +24,7 @@ const addLists = (lists: Map<string, ListForm>, path: FieldPath): void => {
 	}
 };
 
-/** The lists whose merge keys `managedFields` show. The server knows them from the schema of the kind, which for a custom resource is nowhere else to be read without the right to read definitions. */
+/** Infers list types from `managedFields`, which works for custom resources without permission to read the CRD. */
 export const provenLists = (entries: readonly ManagedEntry[]): ProvenLists => {
 	const lists = new Map<string, ListForm>();
 	for (const path of entries.flatMap(entry => entry.paths())) {

@@ -8,7 +8,9 @@ import {placeAt, valueAt} from './fields/steps.ts';
 import type {FieldPath, Segment} from './path.ts';
 import type {ObjectDrift} from './types.ts';
 
-/** A value with one step of its path around it. An item of a list brings its merge keys along: an env value is judged by its name. */
+/**
+ * Wraps a value in its parent. List items keep their merge keys, because an env value is redacted based on its name.
+ */
 const around = (inner: JsonValue, segment: Segment): JsonValue => {
 	if (typeof segment === 'string') {
 		return {[segment]: inner};
@@ -27,7 +29,10 @@ const inside = (value: JsonValue, segment: Segment): JsonValue => {
 	return Array.isArray(value) ? (value as readonly JsonValue[])[0] ?? null : null;
 };
 
-/** A value in an object that holds nothing else, where the whole does not hold it: what Helm adds, or the server's form of it. */
+/**
+ * Redacts a value that is not in the document, such as one added by Helm or rewritten by the API server, by placing it
+ * at its path in an otherwise empty resource.
+ */
 const redactedAlone = (redactor: Pick<Redactor, 'json'>, {apiVersion, kind}: Named, path: FieldPath, value: JsonValue): JsonValue => {
 	let whole: JsonValue = value;
 	for (const segment of path.toReversed()) {
@@ -44,13 +49,10 @@ const redactedAlone = (redactor: Pick<Redactor, 'json'>, {apiVersion, kind}: Nam
 
 type Named = Pick<ObjectDrift, 'apiVersion' | 'kind'>;
 
-/** An object as far as its values are shown. */
 export type ShownObject = Named & {readonly document: Pick<ManifestDocument, 'value'> | null; readonly live: JsonValue};
 
-/** Gives a field's value as it may be shown. */
 export type RedactedField = (path: FieldPath, value: JsonValue) => JsonValue;
 
-/** Both sides of an object. */
 export type RedactedObject = {readonly stored: RedactedField; readonly live: RedactedField};
 
 const redactedSide = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: Named, whole: JsonValue): RedactedField => {
@@ -65,14 +67,15 @@ const redactedSide = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: 
 			return part(place, value);
 		}
 
-		// Without its neighbours, an item that has no merge keys does not tell what its value is
+		// Without merge keys or sibling fields there is no way to tell whether the value is a secret, so hide it.
 		return typeof value === 'string' && path.some(segment => typeof segment === 'number') ? redactor.fingerprint(value) : redactedAlone(redactor, object, path, value);
 	};
 };
 
 /**
-The stored and the live values of an object as they may be shown: redacted at their place in the whole, so that Secret data and env values are fingerprints there too, equal for equal values. Each whole is redacted once, when a value of it is first asked for.
-*/
+ * Creates functions that redact stored and live field values in the context of the whole resource, so that Secret data
+ * and env values become comparable fingerprints. Each side is redacted once, on first use.
+ */
 export const redactedSides = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: ShownObject): RedactedObject => ({
 	stored: redactedSide(redactor, object, object.document?.value ?? null),
 	live: redactedSide(redactor, object, object.live),

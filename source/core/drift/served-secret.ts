@@ -5,12 +5,13 @@ import type {Difference} from './difference.ts';
 import {valueAt} from './fields/steps.ts';
 import {asServed} from './next/as-served.ts';
 
-/** A document in the form that the API serves, and what arrived there in another place. */
+/** `arrived` lists the `stringData` keys whose values match the live `data`. */
 export type Served = {readonly desired: JsonValue; readonly arrived: readonly Difference[]};
 
 /**
-Puts the texts of a Secret's `stringData` where the API server puts them, so that a key that somebody changed is one difference in `data`. Those that arrived are differences of their own, for a fold to explain.
-*/
+ * Moves a Secret's `stringData` into `data`, so that a changed key produces a single difference. Matching keys are
+ * returned separately so they can be reported as ignored differences.
+ */
 export const servedSecret = (group: string, kind: string, desired: JsonValue, live: JsonValue): Served => {
 	const texts = valueAt(desired, ['stringData'])?.value ?? null;
 	if (group !== '' || kind !== 'Secret' || !isMapping(texts) || valueAt(live, ['stringData']) !== null) {

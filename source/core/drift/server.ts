@@ -14,7 +14,7 @@ import {createWalk} from './walk.ts';
 
 const serversOwn: ReadonlySet<string> = new Set(['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid']);
 
-/** The object of an answer without what changes at each write, the dry one included. */
+/** Removes the status and the metadata that can change on any write, including a dry run. */
 const withoutServersOwn = (answer: Readonly<Record<string, JsonValue>>): JsonValue => {
 	const {status: _status, metadata = null, ...rest} = answer;
 	return {...rest, metadata: isMapping(metadata) ? Object.fromEntries(Object.entries(metadata).filter(([name]) => !serversOwn.has(name))) : metadata};
@@ -24,7 +24,7 @@ const isOnOneWay = (one: FieldPath, other: FieldPath): boolean => isAround(one, 
 
 const touches = (changes: readonly RawChange[], {path}: RawChange): boolean => changes.some(other => isOnOneWay(other.path, path));
 
-/** The value at a field, or of the longest part of its way that there is. */
+/** Whether the document has the field, or its closest existing ancestor is a list. */
 const reaches = (document: JsonValue, path: FieldPath): boolean => {
 	let {length} = path;
 	while (length > 0 && valueAt(document, path.slice(0, length)) === null) {
@@ -35,10 +35,15 @@ const reaches = (document: JsonValue, path: FieldPath): boolean => {
 };
 
 /**
-Compares by the API server's own answer: `forced` is what a dry run of Helm's apply with `--force-conflicts` would make of the live object. The shapes are those of the local comparison.
-
-What the apply would change is drift, as far as ours stores or drops it. What it changes beside that is the server's or a webhook's doing at every write, and folded. What only looked different here and the apply leaves as it is means the same, and is folded too. An apply sees nothing of what others added, nor does it take back what Helm once wrote client-side: keys of data and fields that ours left behind are told as the local comparison sees them. An answer that is no object says nothing. (Dry run against live after install, upgrade and rollback: no difference, seen on 3.22.0 and 4.3.1.)
-*/
+ * Detects drift using the result of a server-side dry run with `--force-conflicts`. Falls back to the local comparison
+ * if that result is not an object.
+ *
+ * A field that the apply would change is drift if the release sets or owns it. Other changes come from the API server
+ * or a webhook and are ignored, as are local differences that the apply leaves unchanged. An apply does not remove
+ * fields added by others or left by a client-side apply, so those come from the local comparison.
+ *
+ * Verified on Helm 3.22.0 and 4.3.1: the dry run equals the live state after an install, upgrade or rollback.
+ */
 export const compareByServer = (sides: Sides, forced: JsonValue): Comparison => {
 	const {desired, live, managers, folds} = sides;
 	const local = compareObjects(sides);
@@ -64,13 +69,13 @@ export const compareByServer = (sides: Sides, forced: JsonValue): Comparison => 
 		} else if (isOurs(path) || touches(local.changes, change)) {
 			changes.push(change);
 		} else {
-			folded.push({...change, code: 'server-writes', reason: 'the API server or a webhook changes this itself whenever Helm applies'});
+			folded.push({...change, code: 'server-writes', reason: 'the API server or a webhook changes this on every apply'});
 		}
 	}
 
 	const told = [...changes, ...folded];
 	const left = local.changes.filter(change => !touches(told, change));
-	// A stored null says nothing to an apply, so that its silence says nothing either
+	// An apply ignores stored nulls, so an unchanged dry run proves nothing about those fields.
 	const isUnseen = ({change, stored: want}: RawChange): boolean => change === 'extra' || want === null;
 	return {
 		...local,
@@ -78,7 +83,7 @@ export const compareByServer = (sides: Sides, forced: JsonValue): Comparison => 
 		folded: [
 			...local.folded.filter(change => !touches(told, change)),
 			...folded,
-			...left.filter(change => !isUnseen(change)).map(change => ({...change, code: 'dry-run', reason: 'the API server takes the two for the same: a dry run of Helm\'s apply changes nothing here'})),
+			...left.filter(change => !isUnseen(change)).map(change => ({...change, code: 'dry-run', reason: 'the values are equivalent: a server-side dry run leaves this field unchanged'})),
 		],
 		extras: local.extras.filter(({path}) => !changes.some(change => isOnOneWay(change.path, path))),
 	};

@@ -8,24 +8,27 @@ import {placeAt} from './fields/steps.ts';
 import {matchByKeys} from './match-items.ts';
 import type {ObjectDrift} from './types.ts';
 
-/** Lines of two YAML texts that stand beside each other; null where a side has none. `differs` is drift, `harmless` what is folded or another's. */
+/**
+ * A row of the side-by-side YAML view. A side is null if it has no line in this row. `differs` marks drift, and
+ * `harmless` marks ignored differences and fields added by others.
+ */
 export type SideRow = {
 	readonly stored: string | null;
 	readonly live: string | null;
 	readonly mark: 'same' | 'differs' | 'harmless';
 };
 
-/** A part of both sides: what stands there, undefined where nothing does, and the way to it. */
+/** A field's value and path on both sides. A missing value is undefined. */
 type Spot = {
 	readonly stored: JsonValue | undefined;
 	readonly live: JsonValue | undefined;
 	readonly storedPlace: Place;
 	readonly livePlace: Place;
-	/** Columns before the line. */
+	/** The number of leading spaces. */
 	readonly indent: number;
-	/** What the line begins with: a key with its colon, or the dash of a list's item. */
+	/** The line prefix: `key:` for a map entry or `-` for a list item. */
 	readonly name: string;
-	/** Whether it is part of a difference. */
+	/** Whether this field or an ancestor has drifted. */
 	readonly differs: boolean;
 };
 
@@ -33,7 +36,6 @@ type Differences = {readonly stored: ReadonlySet<string>; readonly live: Readonl
 
 const keyOf = (place: Place): string => JSON.stringify(place);
 
-/** A value without parts as lines, the first behind its name. */
 const printLeaf = (value: JsonValue, name: string, indent: number): readonly string[] => {
 	const margin = ' '.repeat(indent);
 	const [first = '', ...rest] = printValueLines(value);
@@ -50,10 +52,10 @@ const kindOf = (value: JsonValue | undefined): 'none' | 'mapping' | 'list' | 'le
 	return hasParts(value) ? (isList(value) ? 'list' : 'mapping') : 'leaf';
 };
 
-// What tells the items of the API's lists apart, the most telling first
+// Common merge keys in Kubernetes lists, in order of preference.
 const itemKeys: ReadonlyArray<readonly string[]> = [['name'], ['key'], ['containerPort', 'protocol'], ['port', 'protocol'], ['mountPath'], ['type'], ['ip']];
 
-/** Positions of items that are shown beside each other. */
+/** Pairs the indexes of the items to display side by side. */
 const pairItems = (stored: readonly JsonValue[], live: readonly JsonValue[]): ReadonlyArray<{readonly stored: number | null; readonly live: number | null}> => {
 	for (const keys of itemKeys) {
 		const found = matchByKeys(stored, live, keys);
@@ -65,11 +67,7 @@ const pairItems = (stored: readonly JsonValue[], live: readonly JsonValue[]): Re
 	return Array.from({length: Math.max(stored.length, live.length)}, (_, index) => ({stored: index < stored.length ? index : null, live: index < live.length ? index : null}));
 };
 
-/**
-Lines of one value on both sides: what both begin and end with is the same.
-
-@yields A row after the other.
-*/
+/** Aligns two multiline values, marking their common leading and trailing lines as unchanged. */
 function * leafRows(stored: readonly string[], live: readonly string[], mark: SideRow['mark']): Generator<SideRow> {
 	let start = 0;
 	while (start < Math.min(stored.length, live.length) && stored[start] === live[start]) {
@@ -98,11 +96,7 @@ function * leafRows(stored: readonly string[], live: readonly string[], mark: Si
 const childrenOf = (value: JsonValue | undefined): Readonly<Record<string, JsonValue>> => isMapping(value) ? value : {};
 const itemsOf = (value: JsonValue | undefined): readonly JsonValue[] => value !== undefined && isList(value) ? value : [];
 
-/**
-Puts the dash of an item before its first line on each side.
-
-@yields The rows.
-*/
+/** Adds the YAML list dash to the first line on each side. */
 function * dashed(rows: Iterable<SideRow>, indent: number): Generator<SideRow> {
 	const dash = (text: string): string => `${text.slice(0, indent)}- ${text.slice(indent + 2)}`;
 	let [stored, live] = [false, false];
@@ -145,11 +139,7 @@ function * rowsBelow(spot: Spot, differences: Differences, indent: number): Gene
 	}
 }
 
-/**
-Rows of a value without parts. `mark` is null where it is itself the difference: then it is one, even where both sides look the same.
-
-@yields A row after the other.
-*/
+/** `mark` is null if the leaf itself has drifted, which skips the check for equal (possibly redacted) values. */
 function * leafRowsAt({stored, live, name, indent}: Spot, mark: SideRow['mark'] | null): Generator<SideRow> {
 	const [own, other] = [stored, live].map(value => value === undefined ? [] : printLeaf(value, name, indent)) as [readonly string[], readonly string[]];
 	if (mark !== null && stored !== undefined && live !== undefined && sameValue(stored, live)) {
@@ -186,7 +176,7 @@ function * rowsAt(given: Spot, differences: Differences): Generator<SideRow> {
 	yield * rowsBelow(spot, differences, indent + 2);
 }
 
-/** Without the bookkeeping of who owns which field: it is long, and drift has told of it what matters. */
+/** `managedFields` is long, and the drift report already names the relevant field managers. */
 const withoutManagers = (live: JsonValue): JsonValue => {
 	if (!isMapping(live) || !isMapping(live['metadata'])) {
 		return live;
@@ -199,12 +189,11 @@ const withoutManagers = (live: JsonValue): JsonValue => {
 const placesIn = (whole: JsonValue, changes: ObjectDrift['changes']): ReadonlySet<string> => new Set(changes.map(({path}) => placeAt(whole, path)).filter(place => place !== null).map(place => keyOf(place)));
 
 /**
-A whole object as YAML, what is stored beside what is live, line by line; both redacted as wholes, `managedFields` left out. What the comparison calls a difference is marked so, and so is what it folds or leaves to others.
-
-The redactor must have learned the live object. Lists are paired as far as their items have names.
-
-@yields One line of both sides after the other.
-*/
+ * Yields the stored and live YAML of a resource as aligned rows, redacted and without `managedFields`. List items are
+ * aligned by merge key where possible.
+ *
+ * The live resource must already have been registered with the redactor.
+ */
 export function * sideBySide({document, live, changes}: Pick<ObjectDrift, 'document' | 'live' | 'changes'>, redactor: Pick<Redactor, 'json'>): Generator<SideRow> {
 	const stored = document?.value ?? null;
 	const whole = changes.some(({path}) => path.length === 0);

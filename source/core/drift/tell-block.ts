@@ -7,20 +7,19 @@ import {changeLines, extraLines, foldLines} from './tell-change.ts';
 import {healthLines, healthRoles, isSick, podLine, sickLines} from './tell-health.ts';
 import type {ObjectDrift, ObjectState} from './types.ts';
 
-/** How each state of an object looks. */
 export const stateRoles: Readonly<Record<ObjectState, ToldRole>> = {
 	equal: 'good', differs: 'attention', missing: 'bad', foreign: 'bad', unlisted: 'attention', unknown: 'quiet',
 };
 
-/** One object in lines: a head made of its parts, what is always told, and what is told only when it is unfolded. */
+/** A collapsible section for one resource. `body` is always visible, and `hidden` appears when it is expanded. */
 export type ToldBlock = {
 	readonly address: string;
-	/** The verdict in one word. */
+	/** The short status shown in the heading. */
 	readonly word: string;
-	/** What is below, counted, what is folded too; empty where there is nothing to count. */
+	/** The counts shown in the heading, such as `2 fields, 5 ignored`. May be empty. */
 	readonly counts: string;
 	readonly role: ToldRole;
-	/** Whether the object itself is what differs, or is in trouble. */
+	/** Whether the resource as a whole needs attention, as opposed to individual fields. */
 	readonly change: boolean;
 	readonly body: readonly ToldLine[];
 	readonly hidden: readonly ToldLine[];
@@ -28,7 +27,6 @@ export type ToldBlock = {
 
 const listed = (...parts: ReadonlyArray<string | null>): string => parts.filter(part => part !== null).join(', ');
 
-/** Lines of one thing after the other. */
 function linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLine[]): readonly ToldLine[] {
 	const lines: ToldLine[] = [];
 	for (const thing of things) {
@@ -38,7 +36,10 @@ function linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLine[
 	return lines;
 }
 
-/** How one object stands to what is stored. What is harmless and what others added is hidden, each with its reason; `unfolded` false leaves those lines out, which cost time. The redactor must have learned the live object. */
+/**
+ * Builds the drift section for a resource. Ignored differences and fields added by others are slow to format, so they
+ * are included only if `isExpanded` is set. The live resource must already be registered with the redactor.
+ */
 export function driftBlock(object: ObjectDrift, redactor: Redactor, unfolded: boolean): ToldBlock {
 	const {address, state, why, changes, warnings, folded, extras, health} = object;
 	const sides = redactedSides(redactor, object);
@@ -51,8 +52,8 @@ export function driftBlock(object: ObjectDrift, redactor: Redactor, unfolded: bo
 		word: state,
 		counts: listed(
 			fields === 0 ? null : counted(fields, 'field'),
-			folded.length === 0 ? null : `${folded.length} folded`,
-			extras.length === 0 ? null : `${extras.length} by others`,
+			folded.length === 0 ? null : `${folded.length} ignored`,
+			extras.length === 0 ? null : `${extras.length} added by others`,
 		),
 		role: stateRoles[state],
 		change: fields < changes.length || state === 'unknown',
@@ -66,7 +67,7 @@ export function driftBlock(object: ObjectDrift, redactor: Redactor, unfolded: bo
 	};
 }
 
-/** Pods counted, and those that are ready in lines. */
+/** Counts the pods for the heading and lists the ready ones for the expanded view. */
 const podsOf = (health: Health | null): Pick<ToldBlock, 'counts' | 'hidden'> => {
 	const pods = health?.pods ?? [];
 	const ready = pods.filter(({reason}) => reason === null);
@@ -74,12 +75,12 @@ const podsOf = (health: Health | null): Pick<ToldBlock, 'counts' | 'hidden'> => 
 	const further = Math.max((health?.podCount ?? 0) - pods.length, 0);
 	const folded = ready.length + further;
 	return {
-		counts: listed(sick === 0 ? null : `${counted(sick, 'pod')} not ready`, folded === 0 ? null : `${counted(folded, sick === 0 ? 'pod' : 'other pod')} folded`),
-		hidden: [...ready.map(pod => podLine(pod)), ...further === 0 ? [] : [told(`    and ${counted(further, 'pod')} that were not looked at`, 'quiet')]],
+		counts: listed(sick === 0 ? null : `${counted(sick, 'pod')} not ready`, folded === 0 ? null : `${counted(folded, sick === 0 ? 'pod' : 'other pod')} hidden`),
+		hidden: [...ready.map(pod => podLine(pod)), ...further === 0 ? [] : [told(`    and ${counted(further, 'more pod')} (not checked)`, 'quiet')]],
 	};
 };
 
-/** How one object does: why it is not ready, its pods, warnings about it and the last lines of a failing container's log. Pods that are ready are hidden. */
+/** Builds the health section for a resource, with its pods, warning events and logs. Ready pods are collapsed. */
 export const liveBlock = ({address, state, why, health}: ObjectDrift): ToldBlock => {
 	const isThere = state === 'equal' || state === 'differs';
 	const status = health?.status ?? 'unknown';
@@ -102,10 +103,10 @@ export const liveBlock = ({address, state, why, health}: ObjectDrift): ToldBlock
 
 const isTold = ({change, body}: ToldBlock): boolean => change || body.length > 0;
 
-/** Objects that have something to tell first; else the order stays. */
+/** Moves sections that have something to report to the front, otherwise preserving the order. */
 export const toldFirst = <T extends ToldBlock>(blocks: readonly T[]): readonly T[] => [...blocks.filter(block => isTold(block)), ...blocks.filter(block => !isTold(block))];
 
 const healthOrder: readonly string[] = ['failed', 'progressing', 'unknown', 'ready'];
 
-/** How urgent an object's health is, the worst lowest: what is missing before all. */
+/** Returns a sort key that puts missing resources first, followed by the least healthy. */
 export const healthRank = ({state, health}: Pick<ObjectDrift, 'state' | 'health'>): number => state === 'missing' ? -1 : healthOrder.indexOf(health?.status ?? 'unknown');

@@ -4,10 +4,10 @@ import type {RedactedObject} from './redacted.ts';
 import type {Blame, Change, Extra, Folded, OutcomeWord} from './types.ts';
 
 const outcomeWords: Readonly<Record<OutcomeWord, string>> = {
-	restored: 'put back', survives: 'survives', fails: 'the operation fails here', unknown: 'unknown',
+	restored: 'reverted', survives: 'kept', fails: 'fails', unknown: 'unknown',
 };
 
-/** A whole object has no field to print: its state says it. */
+/** Returns no lines for a missing or unlisted resource, whose state already describes the change. */
 const fieldLines = ({path, change, stored, live}: Pick<Change, 'path' | 'change' | 'stored' | 'live'>, sides: RedactedObject): readonly ToldLine[] => path.length === 0
 	? []
 	: [
@@ -29,24 +29,23 @@ const fieldLines = ({path, change, stored, live}: Pick<Change, 'path' | 'change'
 			}),
 	];
 
-/** Who holds a value, with what the server knows of it. */
 const tellBlame = (blame: Blame | null): string => {
 	if (blame === null) {
-		return 'nobody that the object names';
+		return 'an unknown field manager';
 	}
 
 	const {manager, operation, subresource, time, words} = blame;
-	const who = words ?? manager ?? 'somebody';
+	const who = words ?? manager ?? 'an unnamed field manager';
 	return [
 		who,
-		...manager === null || manager === who ? [] : [`manager ${manager}`],
+		...manager === null || manager === who ? [] : [`field manager ${manager}`],
 		...operation === null ? [] : [operation],
 		...subresource === null ? [] : [`subresource ${subresource}`],
 		...time === null ? [] : [time],
 	].join(', ');
 };
 
-/** A difference in lines: both sides, who did it, and what the next writes do to it. */
+/** Formats a change with both values, its field manager and the effect of the next upgrade or rollback. */
 export const changeLines = (change: Change, sides: RedactedObject): readonly ToldLine[] => {
 	const {upgrade, rollback} = change.next;
 	return [
@@ -57,10 +56,8 @@ export const changeLines = (change: Change, sides: RedactedObject): readonly Tol
 	];
 };
 
-/** What looks like a difference and is none, with the reason. */
-export const foldLines = (fold: Folded, sides: RedactedObject): readonly ToldLine[] => [...fieldLines(fold, sides), told(`      folded: ${fold.reason}`, 'quiet')];
+export const foldLines = (fold: Folded, sides: RedactedObject): readonly ToldLine[] => [...fieldLines(fold, sides), told(`      ignored: ${fold.reason}`, 'quiet')];
 
-/** What another writer added, and who that is. */
 export const extraLines = ({path, live, blame}: Extra, sides: RedactedObject): readonly ToldLine[] => [
 	...tellSide({
 		name: printPath(path),

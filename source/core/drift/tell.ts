@@ -7,37 +7,37 @@ import {driftBlock, stateRoles, type ToldBlock} from './tell-block.ts';
 import {isSick} from './tell-health.ts';
 import type {DriftReport, DriftSummary, ObjectState} from './types.ts';
 
-/** The differences in a few words, for a title: `3 differ, 23 folded`. */
+/** Formats the counts for a title, such as `3 differences, 23 ignored`. */
 export const tellCounts = ({changes, folded, extras, unknown}: DriftSummary): string => [
-	changes === 0 ? 'nothing differs' : `${changes} ${changes === 1 ? 'differs' : 'differ'}`,
-	...folded === 0 ? [] : [`${folded} folded`],
-	...extras === 0 ? [] : [`${extras} by others`],
-	...unknown === 0 ? [] : [`${unknown} not known`],
+	changes === 0 ? 'no drift' : `${changes} ${changes === 1 ? 'difference' : 'differences'}`,
+	...folded === 0 ? [] : [`${folded} ignored`],
+	...extras === 0 ? [] : [`${extras} added by others`],
+	...unknown === 0 ? [] : [`${unknown} unknown`],
 ].join(', ');
 
-/** How many objects, in which states, and what was folded: one line. */
 export const tellSummary = (summary: DriftSummary): string => {
 	const states = (Object.keys(stateRoles) as ObjectState[]).filter(state => summary[state] > 0).map(state => `${summary[state]} ${state}`);
 	return [
-		`${counted(summary.objects, 'object')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
+		`${counted(summary.objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
 		...summary.changes === 0 ? [] : [counted(summary.changes, 'difference')],
-		...summary.folded === 0 ? [] : [`${summary.folded} folded`],
+		...summary.folded === 0 ? [] : [`${summary.folded} ignored`],
 		...summary.extras === 0 ? [] : [`${summary.extras} added by others`],
 	].join('; ');
 };
 
 const objectLines = ({address, word, role, change, body, hidden}: ToldBlock): readonly ToldLine[] => [told(`${address}  ${word}`, role, change), ...body, ...hidden];
 
-/** What could not be read, and the verb that was missing. */
+/** Lists what could not be read, with the missing permission if there is one. */
 export const unknownLines = ({unknown}: Pick<DriftReport, 'unknown'>): readonly ToldLine[] => unknown.length === 0
 	? []
-	: [told('Not known'), ...unknown.map(({what, verb}) => told(`  ${what}${verb === null ? '' : ` (${verb})`}`, 'quiet'))];
+	: [told('Not checked'), ...unknown.map(({what, verb}) => told(`  ${what}${verb === null ? '' : ` (${verb})`}`, 'quiet'))];
 
 /**
-What differs, in lines: each object that is not equal, its fields as stored (`-`) and live (`+`), who did it, and what the next writes do to it. Objects that are equal stay out, unless they are ill or warned about; `all` unfolds what is harmless and names what others added.
-
-The redactor must have learned the live objects.
-*/
+ * Formats each drifted resource with its stored (`-`) and live (`+`) values. Matching resources appear only if they are
+ * unhealthy or have warnings. `all` adds ignored differences and fields added by others.
+ *
+ * The live resources must already have been registered with the redactor.
+ */
 export const tellDrift = (report: DriftReport, redactor: Redactor, all: boolean): readonly ToldLine[] => separated([
 	...report.objects
 		.filter(object => (object.state !== 'equal' && !isIgnoredWhole(object)) || object.warnings.length > 0 || isSick(object) || (all && object.folded.length + object.extras.length > 0))
@@ -45,10 +45,9 @@ export const tellDrift = (report: DriftReport, redactor: Redactor, all: boolean)
 	...[tellRules(report, all), unknownLines(report)].filter(lines => lines.length > 0),
 ]);
 
-/** How many objects are ready: one line. */
 export const tellReady = ({objects}: DriftReport): string => {
 	const judged = objects.filter(({health}) => health !== null);
 	const ready = judged.filter(({health}) => health?.status === 'ready').length;
 	const missing = objects.filter(({state}) => state === 'missing').length;
-	return `${ready} of ${objects.length} ${objects.length === 1 ? 'object' : 'objects'} ready${missing === 0 ? '' : `, ${missing} missing`}`;
+	return `${ready} of ${objects.length} ${objects.length === 1 ? 'resource' : 'resources'} ready${missing === 0 ? '' : `, ${missing} missing`}`;
 };

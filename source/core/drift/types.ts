@@ -4,32 +4,35 @@ import type {ManifestDocument} from '../manifest/types.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {FieldPath} from './path.ts';
 
-/** How a live field stands to the stored one: another value, not there, or there without being stored. */
+/** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
 export type ChangeWord = 'changed' | 'missing' | 'extra';
 
 /**
-How a live object stands to the stored manifest: `foreign` carries another release's marks, or none and was made by hand; `unlisted` carries this release's marks and stands in no manifest; `unknown` could not be read.
-*/
+ * How a live resource compares with the stored manifest.
+ *
+ * - `foreign`: owned by another release, or created manually without ownership metadata.
+ * - `unlisted`: has this release's ownership metadata but is not in the manifest.
+ * - `unknown`: could not be read.
+ */
 export type ObjectState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted' | 'unknown';
 
-/** What a write of Helm does to a difference. */
 export type OutcomeWord = 'restored' | 'survives' | 'fails' | 'unknown';
 
-/** A verdict on a write that has not happened, with its reason in one sentence. */
+/** The predicted effect of an upgrade or rollback on a difference, with a one-sentence reason. */
 export type Outcome = {readonly outcome: OutcomeWord; readonly reason: string};
 
-/** Who holds the live value of a field, by `managedFields`. Each part is null where no entry says it. */
+/** The field manager responsible for a live value. A property is null if `managedFields` does not provide it. */
 export type Blame = {
 	readonly manager: string | null;
 	readonly operation: string | null;
 	readonly subresource: string | null;
-	/** RFC 3339 as the server wrote it. */
+	/** The RFC 3339 timestamp reported by the API server. */
 	readonly time: string | null;
-	/** The writer in words, such as `kubectl edit`; null for a manager that nobody knows. */
+	/** A display label such as `kubectl edit`, or null for an unrecognized field manager. */
 	readonly words: string | null;
 };
 
-/** A field that differs before anybody asked who did it. Where one side has no such field its value is null and `change` says so. */
+/** A field whose stored and live values differ. The value is null on a side that lacks the field. */
 export type RawChange = {
 	readonly path: FieldPath;
 	readonly change: ChangeWord;
@@ -37,48 +40,48 @@ export type RawChange = {
 	readonly live: JsonValue;
 };
 
-/** A difference that is none, or that belongs to somebody else, with the reason in one sentence. `code` is the fold's file name. */
+/** A difference that is not drift. `code` identifies the normalizer that matched it. */
 export type Folded = RawChange & {readonly code: string; readonly reason: string};
 
-/** A live field that is not stored and that another writer added: reported, and no drift. */
+/** A live-only field added by another field manager. It is reported but does not count as drift. */
 export type Extra = {readonly path: FieldPath; readonly live: JsonValue; readonly blame: Blame | null};
 
-/** A difference with who did it and what Helm's next writes do to it. */
+/** A drifted field with its owner and the predicted effect of the next upgrade or rollback. */
 export type Change = RawChange & {
 	readonly blame: Blame | null;
 	readonly next: {readonly upgrade: Outcome; readonly rollback: Outcome};
 };
 
-/** Something about an object that is no difference but will cost somebody: `duplicate-env` and the like. */
+/** A risk that is not drift, such as `duplicate-env`. */
 export type DriftWarning = {readonly code: string; readonly message: string};
 
-/** One object of the stored manifest, or one that carries the release's marks, against the cluster. */
+/** The comparison result for a resource that is in the manifest or has the release's ownership metadata. */
 export type ObjectDrift = {
 	/** `Deployment.apps/NAMESPACE/NAME`. */
 	readonly address: string;
-	/** As the manifest says it; of an unlisted object as the server does. */
+	/** Taken from the manifest, or from the live resource if it is unlisted. */
 	readonly apiVersion: string;
 	readonly kind: string;
-	/** Null for a cluster-scoped object. */
+	/** Null for a cluster-scoped resource. */
 	readonly namespace: string | null;
 	readonly name: string;
 	readonly state: ObjectState;
-	/** One sentence for every state but `equal` and `differs`; null there. */
+	/** Explains the state. Null for `equal` and `differs`. */
 	readonly why: string | null;
 	readonly changes: readonly Change[];
 	readonly folded: readonly Folded[];
 	readonly extras: readonly Extra[];
 	readonly warnings: readonly DriftWarning[];
-	/** How the object was compared: a webhook may forbid the dry run of a single one. */
+	/** Can differ from the report's method, for example if a webhook rejects the dry run for this resource. */
 	readonly method: 'local' | 'server';
 	readonly health: Health | null;
-	/** The stored document; null for an unlisted object. */
+	/** The stored document, or null for an unlisted resource. */
 	readonly document: ManifestDocument | null;
-	/** The live object whole; null where it is missing or unknown. */
+	/** The complete live resource, or null if it is missing or unreadable. */
 	readonly live: JsonValue;
 };
 
-/** Counts over all objects. */
+/** Resource counts by state, and totals of drifted (`changes`), ignored (`folded`) and extra fields. */
 export type DriftSummary = {
 	readonly objects: number;
 	readonly equal: number;
@@ -92,28 +95,28 @@ export type DriftSummary = {
 	readonly extras: number;
 };
 
-/** What one rule of the config file did. `idle` says why it folded nothing; null where it folded something. */
+/** The effect of one ignore rule. `folded` counts the differences it ignored; if there are none, `idle` says why. */
 export type RuleUse = {
-	/** Its place among the rules, and in the file, both from 1. */
+	/** The rule's position in the list, starting at 1. */
 	readonly number: number;
 	readonly line: number;
 	readonly paths: readonly string[];
 	readonly reason: string | null;
-	/** Objects of this release that it is for. */
+	/** The number of resources in this release that the rule targets. */
 	readonly objects: number;
 	readonly folded: number;
 	readonly idle: 'no-object' | 'no-field' | 'no-difference' | null;
 };
 
-/** A release's stored manifest against the cluster. */
+/** The result of comparing a release's stored manifest with the cluster. */
 export type DriftReport = {
 	readonly release: ReleaseReference;
 	readonly method: 'local' | 'server';
 	readonly objects: readonly ObjectDrift[];
 	readonly summary: DriftSummary;
-	/** The config file whose rules folded differences, and what each did; null and empty without one. */
+	/** The config file that the ignore rules came from, or null if there is none. */
 	readonly rulesFile: string | null;
 	readonly rules: readonly RuleUse[];
-	/** What could not be read, and the verb that was missing. */
+	/** What could not be read, with the missing RBAC permission if that was the cause. */
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

@@ -3,7 +3,7 @@ import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
 
-/** A live object that no manifest lists, by what it says itself. */
+/** A live resource that has the release's ownership metadata but is not in its manifest. */
 export type Unlisted = {
 	readonly address: string;
 	readonly apiVersion: string;
@@ -16,10 +16,10 @@ export type Unlisted = {
 const hasController = (metadata: Readonly<Record<string, unknown>>): boolean => Array.isArray(metadata['ownerReferences']) && metadata['ownerReferences'].some(reference => isApiObject(reference) && reference['controller'] === true);
 
 /**
-Those of the live objects with a release's marks that stand in none of its manifests: `listed` has the addresses of its objects and of its hooks'.
-
-An object with a controller is that controller's doing: a pod or a ReplicaSet whose template carries the marks.
-*/
+ * Finds owned resources that are neither in the manifest nor hooks.
+ *
+ * Resources with a controller, such as Pods and ReplicaSets, are skipped because they only inherit the metadata.
+ */
 export const unlistedObjects = (marked: readonly JsonValue[], listed: ReadonlySet<string>): readonly Unlisted[] => marked.filter(object => isMapping(object)).flatMap(object => {
 	const metadata = objectAt(object, 'metadata');
 	const named = {

@@ -16,18 +16,16 @@ import {
 import {isOrderless, isPiece, listFormOf, type ProvenLists} from './merge-keys.ts';
 import type {FieldPath} from './path.ts';
 
-/** What the walk has to know of the object beside its two sides. */
+/** The information needed to look up a resource's list and map types. */
 export type Ground = {readonly group: string; readonly kind: string; readonly proven: ProvenLists};
 
-/** A place that both sides are compared at. */
 type Spot = {
 	readonly path: FieldPath;
 	readonly shape: readonly string[];
-	/** Whether this is inside of what is written as one piece. */
+	/** Whether this position is inside an atomic value. */
 	readonly within: boolean;
 };
 
-/** What names the object, and what the API server alone writes where nobody stored it. */
 const names: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace', 'metadata.generateName']);
 const servers: ReadonlySet<string> = new Set([
 	'status',
@@ -41,7 +39,7 @@ const servers: ReadonlySet<string> = new Set([
 	'metadata.uid',
 ]);
 
-/** A key's value; null counts as none, since the API server drops it. */
+/** Treats an explicit null like a missing key, as the API server does. */
 const held = (mapping: Mapping, key: string): JsonValue => Object.hasOwn(mapping, key) ? mapping[key]! : null;
 
 const difference = (spot: Spot, [stored, live]: readonly [JsonValue, JsonValue], [storedParent, liveParent]: readonly [JsonValue, JsonValue], standing: Standing): Difference => ({
@@ -57,20 +55,21 @@ const difference = (spot: Spot, [stored, live]: readonly [JsonValue, JsonValue],
 	standing,
 });
 
-/** Compares two sides of one object, and tells what differs; see `walk`. */
 export const createWalk = ({group, kind, proven}: Ground) => {
 	const duplicates: Duplicate[] = [];
 	const isKnown = rootTypeOf(group, kind) !== null;
 
-	/** Whether a stored null asks for the default: where the API has a plain value. In a custom resource it may have a default that is not known here. */
+	/**
+	 * Whether a stored null resets a scalar to its default. Custom resources are excluded: their defaults are unknown.
+	 */
 	const isMeantNull = (shape: readonly string[], have: JsonValue): boolean => !isMapping(have) && !isList(have) && (isKnown || shape[0] === 'metadata');
 
-	/** Labels, annotations and data are told key by key, where one side has none of them too. */
+	/** Labels, annotations and data are compared key by key, even if one side lacks the whole map. */
 	const isCollection = (shape: readonly string[]): boolean => shape.length === 2
 		? shape[0] === 'metadata' && (shape[1] === 'labels' || shape[1] === 'annotations')
 		: shape.length === 1 && isDataName(group, kind, shape[0]!);
 
-	/** Whether nothing is to be said of a field: it names the object, neither side has it, or the server alone writes it. */
+	/** Skips identity fields, fields missing on both sides, and fields that only the API server writes. */
 	const isSilent = (place: string, want: JsonValue, have: JsonValue, isNull: boolean): boolean => names.has(place) || (want === null && (have === null || (servers.has(place) && !isNull)));
 
 	const into = (spot: Spot, key: string): Spot => ({...spot, path: [...spot.path, key], shape: [...spot.shape, key]});
@@ -145,15 +144,15 @@ export const createWalk = ({group, kind, proven}: Ground) => {
 	}
 
 	return {
-		/** Items that stand more than once under one name, as far as the walk has come. */
+		/** The duplicate list items found so far. */
 		duplicates: duplicates as readonly Duplicate[],
 		/**
-		What differs between a stored object and a live one, in the stored order, before anybody judged it.
-
-		Structural: mappings by key, lists by merge keys, by value or by position; a null counts as left out on either side, as the API server drops it, and a stored one in the place of a plain value as its default. What names the object is not compared, nor what the server alone writes about it. What one side lacks is one difference as a whole, but for labels, annotations and data.
-
-		@yields Differences.
-		*/
+		 * Yields the raw differences between a stored and a live resource in manifest order.
+		 *
+		 * Maps are compared by key, and lists by merge keys, value or index. Null counts as omitted, except that a
+		 * stored null for a scalar means its default. A subtree missing on one side is a single difference, except for
+		 * labels, annotations and data.
+		 */
 		* walk(stored: JsonValue, live: JsonValue): Generator<Difference> {
 			yield * values(stored, live, {path: [], shape: [], within: false}, [null, null]);
 		},

@@ -4,10 +4,10 @@ import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {chooseReadable, type ReadableRevision} from '../choose-revision.ts';
 
 /**
-The revision that live objects are compared with: the one that was asked for, else the one that Helm takes for deployed, else its last.
-
-Problems: those of `chooseReadable`; `record-fault` where none was asked for and neither decodes, which names the one to ask for where Helm alone does not read it.
-*/
+ * Selects the revision to compare with the cluster: the requested one, otherwise the deployed or latest one.
+ *
+ * Fails if the requested revision is missing or unreadable, or with `record-fault` if neither default can be decoded.
+ */
 export const chooseRevision = (history: History, wanted: number | null): Result<ReadableRevision> => {
 	if (wanted !== null) {
 		return chooseReadable(history, wanted);
@@ -22,5 +22,5 @@ export const chooseRevision = (history: History, wanted: number | null): Result<
 
 	const {name} = history.release;
 	const unseen = history.revisions.find(({record}) => record.decoded?.release !== null && record.decoded?.release !== undefined);
-	return unseen === undefined ? fail('record-fault', `No record of ${name} can be read, so there is no stored manifest to compare with.`, `\`helm-triage history ${name}\` says what is wrong with each.`) : fail('record-fault', `Helm itself reads no record of ${name}, so it has no revision to compare with.`, `\`helm-triage history ${name}\` says why. Name the one that you mean: helm-triage drift ${name}@${unseen.revision}.`);
+	return unseen === undefined ? fail('record-fault', `Release ${name} has no readable release record, so there is no manifest to compare with.`, `Run \`helm-triage history ${name}\` to see the error for each record.`) : fail('record-fault', `Helm cannot read any release record of ${name}, so there is no default revision to compare with.`, `Run \`helm-triage history ${name}\` for details, or specify a revision: helm-triage drift ${name}@${unseen.revision}.`);
 };

@@ -21,14 +21,14 @@ import type {JudgeWrites} from './next-writes.ts';
 import type {Neighbours} from './read-neighbours.ts';
 import type {ServerAnswer} from './server-method.ts';
 
-/** What every object of one comparison is compared on. */
+/** The context shared by all resources in one drift check. */
 export type Ground = Pick<Neighbours, 'surroundings'> & {
 	readonly release: string;
 	readonly namespace: string;
 	readonly judge: JudgeWrites;
-	/** What the team's rules fold; null without rules. */
+	/** The normalizer for the `drift.ignore` rules, or null if there are none. */
 	readonly ignore: Fold | null;
-	/** By address; null where the server was not asked. */
+	/** Dry-run results by resource address, or null for a local comparison. */
 	readonly server: ReadonlyMap<string, ServerAnswer> | null;
 };
 
@@ -41,7 +41,7 @@ const blank: Pick<ObjectDrift, 'changes' | 'folded' | 'extras' | 'warnings' | 'm
 	health: null,
 };
 
-/** An object as a whole is one difference with an empty path. */
+/** An empty path represents the whole resource. */
 const whole = (change: RawChange['change']): RawChange => ({
 	path: [],
 	change,
@@ -66,10 +66,9 @@ const unknownObject = (object: ManifestObject, why: string): ObjectDrift => ({
 	live: null,
 });
 
-/** An object that only one side has, and how that is told. */
+/** A resource that exists only in the manifest or only in the cluster. */
 type OneSided = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'> & {readonly change: RawChange['change']; readonly desired: JsonValue};
 
-/** What the team's rules say of an object as a whole. */
 const foldWhole = (change: RawChange, {apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>, {desired, live}: Pick<OneSided, 'desired' | 'live'>, {ignore, surroundings}: Ground): Folded | null => ignore === null
 	? null
 	: foldDifference({
@@ -89,7 +88,7 @@ const foldWhole = (change: RawChange, {apiVersion, kind}: Pick<ObjectDrift, 'api
 		surroundings,
 	}, [ignore]);
 
-/** An object that only one side has is one difference, unless a rule of the team's means it. */
+/** Reports a missing or unlisted resource as one difference, unless an ignore rule covers it. */
 const oneSidedObject = (object: ManifestObject | Unlisted, side: OneSided, ground: Ground): ObjectDrift => {
 	const {state, why, document, desired, live} = side;
 	const change = whole(side.change);
@@ -120,17 +119,15 @@ const oneSidedObject = (object: ManifestObject | Unlisted, side: OneSided, groun
 
 const missingObject = (object: ManifestObject, desired: JsonValue, ground: Ground): ObjectDrift => oneSidedObject(object, {
 	state: 'missing',
-	why: 'It is stored, and there is no such object.',
+	why: 'The resource is in the manifest but not in the cluster.',
 	change: 'missing',
 	desired,
 	live: null,
 	document: object.document,
 }, ground);
 
-/** What the server answered for this object, when it was asked. */
 const answerOf = ({address}: ManifestObject, {server}: Ground): ServerAnswer | null => server?.get(address) ?? null;
 
-/** An object that is there. */
 function presentObject(object: ManifestObject, desired: JsonValue, live: JsonValue, ground: Ground): ObjectDrift {
 	const answer = answerOf(object, ground);
 	const managers = readManagedFields(live);
@@ -169,10 +166,10 @@ function presentObject(object: ManifestObject, desired: JsonValue, live: JsonVal
 	};
 }
 
-/** What is stored of an object, with what Helm adds when it applies. */
+/** Returns the stored resource with the metadata that Helm adds on apply. */
 export const desiredFor = (object: ManifestObject, {release, namespace}: Pick<Ground, 'release' | 'namespace'>): JsonValue => desiredOf(object.document.value, {release, namespace, namespaced: object.namespace !== null});
 
-/** Compares one stored object with the answer that reading it gave. */
+/** Compares a stored resource with the result of reading it from the cluster. */
 export function compareOne(object: ManifestObject, answer: Result<LiveAnswer>, ground: Ground): ObjectDrift {
 	if (!answer.ok) {
 		return unknownObject(object, answer.problem.message);
@@ -189,15 +186,14 @@ export function compareOne(object: ManifestObject, answer: Result<LiveAnswer>, g
 		}
 
 		case 'unseen': {
-			return unknownObject(object, `There is no ${object.kind}${object.namespace === null ? '' : ` of namespace ${object.namespace}`} here at all, so whether it is missing is not known.`);
+			return unknownObject(object, `Cannot tell whether it is missing: the input has no ${object.kind} resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`);
 		}
 	}
 }
 
-/** An object that carries the release's marks and stands in no manifest. */
 export const unlistedObject = (object: Unlisted, ground: Ground): ObjectDrift => oneSidedObject(object, {
 	state: 'unlisted',
-	why: 'It carries the marks of this release, and the stored manifest does not list it.',
+	why: 'The resource has this release\'s ownership metadata but is not in the manifest.',
 	change: 'extra',
 	desired: null,
 	live: object.live,

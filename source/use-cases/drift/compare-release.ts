@@ -19,29 +19,27 @@ import {readNeighbours} from './read-neighbours.ts';
 import {kindsEverStored, readStored} from './read-stored.ts';
 import {askServer, type Tried} from './server-method.ts';
 
-/** A look with a cluster, or with a folder that holds live objects. */
+/** A session that can read live resources, from either a cluster or a folder. */
 export type Reading = Look & {readonly cluster: Cluster};
 
 type Input = {readonly history: History; readonly chosen: ReadableRevision; readonly server: boolean};
 
 const whyUnread = (object: ManifestObject, answer: Result<LiveAnswer>): readonly Unread[] => answer.ok ? [] : [unreadFor(object.address, `get ${object.kind}`, answer.problem)];
 
-/** Discovery, null where there is none to ask; only a folder has none by its nature. */
+/** Returns null if a folder has no discovery data. For other backends, failed discovery is an error. */
 const discover = async ({cluster, world}: Reading, signal: AbortSignal): Promise<Result<Discovery | null>> => {
 	const found = await cluster.discover(signal);
 	return found.ok || world !== 'folder' ? found : ok(null);
 };
 
 /**
-Compares every stored object of a revision with its live one, finds what carries the release's marks and is not stored, and asks how the objects do.
-
-@yields Progress.
-*/
+ * Compares a revision with the cluster, finds owned resources that are not in its manifest, and checks their health.
+ */
 export async function * compareRelease(session: Reading, {history, chosen, server}: Input, signal: AbortSignal): Steps<DriftReport> {
 	const {cluster, redactor, place, config: {ignore: ignored}} = session;
 	const release = history.release.name;
 	const namespace = history.release.namespace ?? place.namespace;
-	yield doing('asking the API server what it serves');
+	yield doing('discovering API resources');
 	const discovery = await discover(session, signal);
 	if (!discovery.ok) {
 		return discovery;
@@ -51,7 +49,7 @@ export async function * compareRelease(session: Reading, {history, chosen, serve
 	yield doing('reading the manifest');
 	const {objects, faulty, hooks} = await readStored(session, chosen.release, {namespace, served}, signal);
 	const kinds = await kindsEverStored(history);
-	yield doing(`reading ${objects.length} live objects`);
+	yield doing(`reading ${objects.length} live resources`);
 	const [answers, neighbours, judge] = await Promise.all([
 		cluster.read(objects, signal),
 		readNeighbours({
@@ -109,7 +107,7 @@ export async function * compareRelease(session: Reading, {history, chosen, serve
 		rulesFile: ignored.file,
 		rules: ruleUses(ignored, judged),
 		unknown: [
-			...faulty.map(({line, faults}) => ({what: `The document at line ${line} of the stored manifest: ${faults[0]?.message ?? 'it cannot be read.'}`, verb: null})),
+			...faulty.map(({line, faults}) => ({what: `The document at line ${line} of the stored manifest: ${faults[0]?.message ?? 'it cannot be parsed.'}`, verb: null})),
 			...objects.flatMap((object, index) => whyUnread(object, answers[index]!)),
 			...neighbours.unread,
 			...health.value.unread,

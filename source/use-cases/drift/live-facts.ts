@@ -21,13 +21,11 @@ import type {Look} from '../look-once.ts';
 import {inside} from '../progress.ts';
 import {readStored} from './read-stored.ts';
 
-/** What live objects add to the facts. */
 export type LiveFacts = Pick<Facts, 'drift' | 'health'>;
 
-/** Where there are no live objects to look at. */
 export const nothingLive: LiveFacts = {drift: notAsked, health: notAsked};
 
-/** The newest revision, and beside it, where it is no end, the deployed one, the newest that completed and the one before. */
+/** Returns the latest revision. If it is pending or failed, adds the deployed, recommended and previous revisions. */
 const compared = (history: History, apis: Facts['apis']): readonly number[] => {
 	const last = lastRevision(history);
 	if (last?.revision === undefined || last.revision === null) {
@@ -38,7 +36,7 @@ const compared = (history: History, apis: Facts['apis']): readonly number[] => {
 	return [...new Set([last.revision, ...others.filter(revision => revision !== null)])];
 };
 
-/** A folder that holds records alone answers with nothing known for every object. */
+/** True for a folder that contains release records but no live resources. */
 const isBlind = ({objects}: DriftReport): boolean => objects.length > 0 && objects.every(({state}) => state === 'unknown');
 
 const readHooks = async (look: Look, cluster: Cluster, history: History, signal: AbortSignal): Promise<readonly LiveHook[]> => {
@@ -73,12 +71,12 @@ const readHooks = async (look: Look, cluster: Cluster, history: History, signal:
 };
 
 /**
-Compares the newest revision with live objects, and asks how they do; of a pending or failed one also the revisions that stand beside it, against the same reading of the cluster.
-
-Nothing here stops a verdict: what could not be read is a fact that is not known, with the right that was missing. A folder that holds no live objects of the release was not asked.
-
-@yields Progress.
-*/
+ * Collects drift and health for the latest revision. If it is pending or failed, earlier revisions are scored against
+ * the same cluster state.
+ *
+ * Read errors never abort the diagnosis: they are recorded as unknown facts, with the missing permission. For a folder
+ * without live resources, the facts are marked as not requested.
+ */
 export async function * readLiveFacts(look: Look, {history}: Pick<LoadedHistory, 'history'>, signal: AbortSignal): Steps<LiveFacts> {
 	const [newest, ...others] = compared(history, await look.apis(history, signal));
 	if (look.cluster === null || newest === undefined) {

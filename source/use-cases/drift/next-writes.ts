@@ -18,17 +18,16 @@ import type {JsonValue} from '../../core/record/types.ts';
 import type {Facts} from '../../core/runbook/types.ts';
 import type {Look} from '../look-once.ts';
 
-/** A live object whose differences are judged. */
 export type WrittenObject = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind' | 'namespace'> & {
-	/** What is stored of it, with what Helm adds; null where no manifest lists it. */
+	/** The stored document with Helm's metadata, or null if the resource is not in the manifest. */
 	readonly desired: JsonValue;
-	/** Null where it is missing. */
+	/** Null if the resource is missing. */
 	readonly live: JsonValue;
 	readonly managers: readonly ManagedEntry[];
 	readonly ours: string | null;
 };
 
-/** Makes what judges the differences of one object. */
+/** Creates a function that predicts the upgrade and rollback outcomes for one resource's differences. */
 export type JudgeWrites = (object: WrittenObject) => (change: RawChange) => NextWrites;
 
 type Place = {readonly release: string; readonly namespace: string; readonly served: readonly KindScope[] | null};
@@ -38,8 +37,11 @@ type Documents = ReadonlyMap<string, JsonValue>;
 const manifestOf = (revision: Revision | null): string | null => revision?.record.decoded?.release?.manifest ?? null;
 
 /**
-The revision that the verdict on a rollback is about: the recommended one. Where nothing is recommended because each that completed has the manifest of the deployed one, it is the newest of those: going there brings no other manifest, yet Helm writes every object anew (seen on 4.3.1, which is refused then as an upgrade is).
-*/
+ * Returns the rollback target to use in predictions, which is normally the recommended revision.
+ *
+ * If none is recommended because all successful revisions have the deployed manifest, returns the newest of those. Such
+ * a rollback still reapplies every resource and can fail like an upgrade (verified on Helm 4.3.1).
+ */
 export const judgedTarget = (history: History, apis: Facts['apis']): number | null => {
 	const {revision} = recommendRevision(history, apis);
 	const [last = null, ...below] = readByHelm(history);
@@ -50,10 +52,11 @@ export const judgedTarget = (history: History, apis: Facts['apis']): number | nu
 const appliedBy = (revision: Revision | null): string | null => revision?.record.decoded?.release?.applyMethod ?? null;
 
 /**
-Prepares the verdicts on what the next upgrade with the same chart, and the rollback to the recommended revision (`judgedTarget`), do to a difference.
-
-It reads the manifests that Helm would compare: of the deployed and the last revision, and of the rollback's target; each once. Where no Helm is at hand, the next one is taken to be of the major that wrote the records: server-side apply is Helm 4's alone.
-*/
+ * Prepares predictions for an upgrade with the same chart and for a rollback to the recommended revision.
+ *
+ * Parses the deployed, latest and target manifests once each. If no Helm binary is found and a release record used
+ * server-side apply, Helm 4 is assumed.
+ */
 export const prepareWrites = async ({helm, documents, apis}: Pick<Look, 'helm' | 'documents' | 'apis'>, history: History, {release, namespace, served}: Place, signal: AbortSignal): Promise<JudgeWrites> => {
 	const last = lastRevision(history);
 	const deployed = deployedRevision(history) ?? last;

@@ -9,17 +9,16 @@ import type {Cluster, Discovery} from '../../ports/cluster.ts';
 import {unreadFor, type Unread} from '../unread.ts';
 import type {KindName} from './read-stored.ts';
 
-/** Live objects of the release's namespace beyond those that its manifest lists. */
 export type Neighbours = {
 	readonly surroundings: Surroundings;
-	/** Objects that carry this release's marks. */
+	/** Resources that have this release's ownership metadata. */
 	readonly marked: readonly JsonValue[];
 	readonly unread: readonly Unread[];
 };
 
 type Where = {readonly cluster: Cluster; readonly discovery: Discovery | null; readonly release: string; readonly namespace: string};
 
-/** Kinds that charts make most; what a release leaked may be of a kind that no record is left of. */
+/** Always searched, because the release record that listed an orphaned resource may have been pruned. */
 export const usualKinds: readonly KindName[] = [
 	...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'PersistentVolumeClaim'].map(kind => ({apiVersion: 'v1', kind})),
 	...['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({apiVersion: 'apps/v1', kind})),
@@ -30,10 +29,10 @@ export const usualKinds: readonly KindName[] = [
 	{apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'},
 ];
 
-/** One entry a group and kind, in the version that the release stores. */
+/** Keeps the first entry for each group and kind, so the release's own API version takes priority. */
 const distinct = (kinds: readonly KindName[]): readonly KindName[] => new Map(kinds.toReversed().map(kind => [`${groupOf(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
 
-/** Who scales what, by the autoscalers of a namespace. */
+/** Indexes HorizontalPodAutoscalers by their scale target. */
 export const autoscalersOf = (objects: readonly JsonValue[]): Surroundings => {
 	const scaled = new Map(objects.filter(object => isMapping(object)).map(object => {
 		const target = objectAt(objectAt(object, 'spec'), 'scaleTargetRef');
@@ -43,10 +42,11 @@ export const autoscalersOf = (objects: readonly JsonValue[]): Surroundings => {
 };
 
 /**
-Reads the autoscalers of the namespace, and every object of a usual or once stored kind that carries the release's marks.
-
-Cluster-scoped kinds are asked across the cluster. What may not be listed is named with its verb; a folder that holds none of a kind has nothing to say about it.
-*/
+ * Lists the namespace's autoscalers and the release's resources of every common or previously stored kind.
+ *
+ * Cluster-scoped kinds are listed cluster-wide. Failed requests are reported with the missing permission, except for
+ * kinds that the backend does not have.
+ */
 export const readNeighbours = async ({cluster, discovery, release, namespace}: Where, stored: readonly KindName[], signal: AbortSignal): Promise<Neighbours> => {
 	const served = discovery?.kinds ?? null;
 	const isServed = ({apiVersion, kind}: KindName): boolean => served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;

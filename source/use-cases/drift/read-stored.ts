@@ -9,20 +9,18 @@ import type {Release} from '../../core/record/types.ts';
 import type {Look} from '../look.ts';
 import {readHookDocuments} from '../read-documents.ts';
 
-/** What a revision stores: its objects at their places, and documents that have none. */
+/** A revision's resources and hooks. `faulty` lists the documents that could not be parsed. */
 export type StoredManifest = {
 	readonly objects: readonly ManifestObject[];
 	readonly faulty: readonly ManifestDocument[];
 	readonly hooks: readonly ManifestObject[];
 };
 
-/** A kind as a manifest names it. */
 export type KindName = {readonly apiVersion: string; readonly kind: string};
 
-/** Where objects are placed. `served` is discovery; null where there is none. */
+/** `served` lists the kinds from API discovery, or is null if discovery is unavailable. */
 export type Ground = {readonly namespace: string; readonly served: readonly KindScope[] | null};
 
-/** Reads a revision's manifest and hooks. */
 export const readStored = async ({documents: read}: Pick<Look, 'documents'>, release: Release, {namespace, served}: Ground, signal: AbortSignal): Promise<StoredManifest> => {
 	const documents = await read(release.manifest, signal);
 	const hooks = await readHookDocuments(release.hooks, signal, read);
@@ -34,10 +32,11 @@ export const readStored = async ({documents: read}: Pick<Look, 'documents'>, rel
 };
 
 /**
-The kinds that any readable revision of the release ever stored at the top of a document, hooks included: where what a failed revision left behind is looked for.
-
-They are read from two lines of each document, since reading all manifests of a long history whole takes seconds; texts that revisions have in common are looked at once.
-*/
+ * Lists the top-level kinds in all readable revisions and their hooks, to search for resources that a failed revision
+ * left behind.
+ *
+ * Fully parsing a long history takes seconds, so only the `apiVersion` and `kind` lines of distinct manifests are read.
+ */
 export const kindsEverStored = async (history: History): Promise<readonly KindName[]> => {
 	const kinds = new Map<string, KindName>();
 	const releases = readByHelm(history).map(({record}) => record.decoded?.release ?? null).filter(release => release !== null);

@@ -14,7 +14,7 @@ const blamed = (entry: ManagedEntry): Blame => ({
 
 const timeOf = (entry: ManagedEntry): number => millisecondsOf(entry.time) ?? 0;
 
-/** The first of the entries by the given ranks, lower is better; of equal ranks the newest. */
+/** Returns the entry that best satisfies the predicates, in order of priority. The newest entry wins ties. */
 const first = (entries: readonly ManagedEntry[], ...ranks: ReadonlyArray<(entry: ManagedEntry) => boolean>): ManagedEntry | undefined => entries.toSorted((a, b) => {
 	for (const rank of ranks) {
 		if (rank(a) !== rank(b)) {
@@ -26,10 +26,12 @@ const first = (entries: readonly ManagedEntry[], ...ranks: ReadonlyArray<(entry:
 })[0];
 
 /**
-Who may have taken a field away: nobody can be known, since a removal leaves no trace in `managedFields` (the removed field leaves every entry, and the time of the entry of whoever removed it does not move unless it took something as well).
-
-The best that is left is the newest other writer beside it. One that is older than the last write of ours cannot have been it, as that write would have put the field back.
-*/
+ * Guesses who removed a field. A removal leaves no trace in `managedFields`: the field disappears from every entry, and
+ * the remover's timestamp changes only if it also took ownership of something.
+ *
+ * The best guess is the most recent other manager of a sibling field. Managers that wrote before the release was last
+ * applied are ruled out, because that apply would have restored the field.
+ */
 const suspect = (entries: readonly ManagedEntry[], path: FieldPath, ours: string | null): Blame | null => {
 	const beside = (entry: ManagedEntry, around: FieldPath): boolean => entry.owns(around) || entry.ownsBelow(around);
 	for (let length = path.length - 1; length > 0; length--) {
@@ -49,18 +51,23 @@ const suspect = (entries: readonly ManagedEntry[], path: FieldPath, ours: string
 	return null;
 };
 
-/** Where `data` of a Secret may have come from: whoever applies `stringData` server-side holds that and not `data`, though its text is what is served (seen on 1.37.2). */
+/**
+ * Maps a Secret's `data` key to its `stringData` key. A manager that applies `stringData` server-side owns that field,
+ * even though the value is served under `data` (verified on Kubernetes 1.37.2).
+ */
 const textBehind = (path: FieldPath): FieldPath | null => path[0] === 'data' && path.length === 2 ? ['stringData', path[1]!] : null;
 
 /**
-Who holds the live value of a field; null where nobody does and nobody can be suspected.
-
-Several may hold one field, with the same value. An `Update` entry goes before an `Apply` one: whoever updates gets a field only by changing it, and takes it from everybody else, so whoever applies beside it came later and agreed. Then others go before ours, since ours is what is stored, which is not what is live; then the newest. A field that was removed has no holder: the blame is then on the newest other writer beside it, and says so in its words (`perhaps kubectl edit`).
-
-`ours` is the manager of the release, as `oursOf` gives it.
-*/
+ * Finds the field manager responsible for a live value, or returns null if there is no candidate.
+ *
+ * When ownership is shared, `Update` ranks above `Apply`: an update takes sole ownership by changing a field, so any
+ * co-owner applied the same value later. Next, other managers rank above the release's own manager, whose stored value
+ * is not the live one. The newest entry wins ties.
+ *
+ * A removed field has no owner, so the result is a guess and is labeled as one (`perhaps kubectl edit`).
+ */
 export const blameOf = (entries: readonly ManagedEntry[], path: FieldPath, ours: string | null = 'helm'): Blame | null => {
-	// What a Secret says in stringData is served as data: whoever applied the text does not hold the live value
+	// A Secret's stringData is served as data, so the owner of the data key is responsible for the live value.
 	const served: FieldPath = ['data', ...path.slice(1)];
 	if (path[0] === 'stringData' && path.length > 1 && entries.some(entry => entry.owns(served))) {
 		return blameOf(entries, served, ours);

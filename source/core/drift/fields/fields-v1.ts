@@ -9,27 +9,25 @@ import {
 } from './item-keys.ts';
 import {isSameStep, stepInto} from './steps.ts';
 
-/** A field of `fieldsV1` and what is below it. */
+/** A node in a parsed `fieldsV1` tree. */
 export type FieldNode = {
-	/** Whether the field itself is held: it has a `.`, or nothing below it. */
+	/** Whether the field itself is owned, which means it has a `.` entry or no children. */
 	readonly held: boolean;
 	readonly fields: ReadonlyMap<string, FieldNode>;
 	readonly items: ReadonlyArray<readonly [step: Exclude<Segment, string>, node: FieldNode]>;
-	/** The items with merge keys by what identifies them, to be found without a look at each. */
+	/** List items indexed by serialized merge keys, for constant-time lookup. */
 	readonly named: ReadonlyMap<string, FieldNode>;
-	/** For each set of names among the merge keys, the keys of one item. */
+	/** One example of each distinct set of merge key names. */
 	readonly samples: ReadonlyMap<string, Keys>;
 };
 
-/** A node that holds nothing. */
 export const noFields: FieldNode = {
 	held: false, fields: new Map(), items: [], named: new Map(), samples: new Map(),
 };
 
-/** Whether anything below a node is held. */
 export const isBranch = ({fields, items}: FieldNode): boolean => fields.size > 0 || items.length > 0;
 
-// Far beyond any API; a made-up object may be nested until the stack is gone.
+// Deeper than any real API. The limit prevents a stack overflow on crafted input.
 const deepest = 200;
 
 const parsed = (text: string): JsonValue | undefined => {
@@ -68,10 +66,11 @@ const stepOf = (key: string): Segment | null => {
 };
 
 /**
-Reads a set of fields as the API server writes it: `f:` a key, `k:` an item by its merge keys, `v:` an item by its value, `i:` an item by position, `.` the field itself (`fieldpath` of sigs.k8s.io/structured-merge-diff).
-
-Steps of any other shape are left out with what is below them, so that a format of tomorrow says nothing rather than something wrong.
-*/
+ * Parses a `fieldsV1` set. `f:` is a field name, `k:` a list item by merge keys, `v:` an item by value, `i:` an item by
+ * index and `.` the field itself (see `fieldpath` in sigs.k8s.io/structured-merge-diff).
+ *
+ * Unrecognized keys are skipped along with their children, so that a future format is not misread.
+ */
 export const readFieldsV1 = (fields: JsonValue, levels = deepest): FieldNode => {
 	if (!isMapping(fields) || levels === 0) {
 		return noFields;
@@ -99,7 +98,7 @@ export const readFieldsV1 = (fields: JsonValue, levels = deepest): FieldNode => 
 	};
 };
 
-/** The node of the item that stands at a position, by whichever merge keys the set names items. */
+/** Finds the node for a live list item by trying each set of merge keys in use. */
 const nodeOfItem = ({named, samples}: FieldNode, item: JsonValue | undefined): FieldNode | undefined => item === undefined || !isMapping(item)
 	? undefined
 	: samples.values().map(keys => named.get(identityOf(keysIn(item, keys)))).find(node => node !== undefined);
@@ -117,10 +116,10 @@ const nodeAt = (node: FieldNode, asked: Segment, around: JsonValue): FieldNode |
 };
 
 /**
-The nodes along a path, from the root on, as far as the set has any; `live` is the object that the set belongs to.
-
-A path by merge keys that name several items, as a Service port without its protocol, follows the first.
-*/
+ * Returns the nodes along a path, starting at the root and stopping where the tree ends.
+ *
+ * If merge keys match several items, such as a Service port without its protocol, the first match is followed.
+ */
 export const nodesAlong = (root: FieldNode, path: FieldPath, live: JsonValue): readonly FieldNode[] => {
 	const nodes = [root];
 	let around: JsonValue = live;
@@ -137,7 +136,6 @@ export const nodesAlong = (root: FieldNode, path: FieldPath, live: JsonValue): r
 	return nodes;
 };
 
-/** Every field that is held, in the order of the set. */
 export const heldPaths = (node: FieldNode, path: FieldPath = []): readonly FieldPath[] => [
 	...node.held && path.length > 0 ? [path] : [],
 	...[...node.fields, ...node.items].flatMap(([step, inner]) => heldPaths(inner, [...path, step])),

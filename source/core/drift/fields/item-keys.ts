@@ -2,17 +2,17 @@ import type {JsonValue} from '../../record/types.ts';
 import {isMapping} from '../../record/json-kinds.ts';
 import {sameValue} from '../../record/same-value.ts';
 
-/** Merge keys of a list's item with their values. */
+/** The names and values of a list item's merge keys. */
 export type Keys = ReadonlyArray<readonly [name: string, value: JsonValue]>;
 
-// Ports of Services and containers are named by number and protocol, and the API takes TCP where the protocol is left out
+// Service and container ports are keyed by number and protocol, and the protocol defaults to TCP.
 const isDefault = (name: string, value: JsonValue): boolean => name === 'protocol' && value === 'TCP';
 
 const hasProtocol = (keys: Keys): boolean => keys.some(([name]) => ['port', 'containerPort', 'protocol'].includes(name));
 
 const identities = new WeakMap<Keys, string>();
 
-/** One text for merge keys that name the same item: whatever their order, with or without the protocol where it is TCP. */
+/** Serializes merge keys canonically, ignoring their order and the default TCP protocol. */
 export const identityOf = (keys: Keys): string => {
 	const known = identities.get(keys);
 	if (known !== undefined) {
@@ -24,7 +24,7 @@ export const identityOf = (keys: Keys): string => {
 	return identity;
 };
 
-/** The names of merge keys as one text; the protocol counts where an item can have one. */
+/** Serializes the merge key names. Ports always include `protocol`. */
 export const namesOf = (keys: Keys): string => {
 	const names = keys.map(([name]) => name).filter(name => name !== 'protocol').toSorted();
 	return JSON.stringify(hasProtocol(keys) ? [...names, 'protocol'] : names);
@@ -32,7 +32,10 @@ export const namesOf = (keys: Keys): string => {
 
 const keyOf = (keys: Keys, name: string): JsonValue | undefined => keys.find(([key]) => key === name)?.[1] ?? (name === 'protocol' && hasProtocol(keys) ? 'TCP' : undefined);
 
-/** Whether two sets of merge keys name the same item. A key that only one of them has says nothing, but for `protocol`, which is TCP where it is left out. */
+/**
+ * Whether two sets of merge keys identify the same item. Keys present on only one side are ignored, except `protocol`,
+ * which defaults to TCP.
+ */
 export const sameKeys = (one: Keys, other: Keys): boolean => identityOf(one) === identityOf(other) || (
 	one.some(([name]) => other.some(([key]) => key === name))
 	&& [...one, ...other].every(([name]) => {
@@ -41,17 +44,15 @@ export const sameKeys = (one: Keys, other: Keys): boolean => identityOf(one) ===
 	})
 );
 
-/** The merge keys that an item has of those that are asked for. */
 export const keysIn = (item: Readonly<Record<string, JsonValue>>, keys: Keys): Keys => [...keys.map(([name]) => name), ...hasProtocol(keys) ? ['protocol'] : []]
 	.filter((name, index, names) => Object.hasOwn(item, name) && names.indexOf(name) === index)
 	.map(name => [name, item[name]!] as const);
 
-/** Whether an item is the one that merge keys name. */
 export const hasKeys = (item: JsonValue | undefined, keys: Keys): boolean => item !== undefined && isMapping(item) && sameKeys(keys, keysIn(item, keys));
 
 type Index = {readonly places: ReadonlyMap<string, number>; readonly isWhole: boolean};
 
-// Lists are read again for each of their items; what is derived from them once is kept as long as they are
+// A list is searched once per item, so its index is cached for the lifetime of the list.
 const indexes = new WeakMap<readonly JsonValue[], Map<string, Index>>();
 
 const indexOf = (list: readonly JsonValue[], keys: Keys): Index => {
@@ -70,10 +71,10 @@ const indexOf = (list: readonly JsonValue[], keys: Keys): Index => {
 	return {places, isWhole};
 };
 
-/** Below this a look at each item is faster than an index. */
+/** Up to this length, a linear search is faster than building an index. */
 const shortList = 8;
 
-/** The position of the item that merge keys name; -1 where the list has none. Of several the first. */
+/** Returns the index of the first item that matches the merge keys, or -1. */
 export const placeOfKeys = (list: readonly JsonValue[], keys: Keys): number => {
 	if (list.length > shortList) {
 		const names = namesOf(keys);

@@ -22,10 +22,12 @@ const entriesOf = (live: JsonValue): ReadonlyArray<Readonly<Record<string, JsonV
 const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
 /**
-Reads who holds which fields of a live object, in the order that the server gives.
-
-A field counts as held through what is around it where that is held as one piece (a selector, a list without merge keys): the entry has it without anything below, no entry has anything below, and live it is no empty mapping (what is left of `resources` once its limits were taken away stays with whoever had it before, seen on 1.37.2). Entries without readable fields hold nothing and are listed all the same; an object without `managedFields` has no entries.
-*/
+ * Parses the `managedFields` of a live resource in server order. Unparseable entries are kept but own nothing.
+ *
+ * Owning an atomic parent, such as a selector or a list without merge keys, implies owning its children. A parent is
+ * considered atomic if no entry lists any of its children and its live value is not an empty map. Empty maps are
+ * excluded because `resources: {}` keeps its owner after the limits are removed (verified on Kubernetes 1.37.2).
+ */
 export const readManagedFields = (live: JsonValue): readonly ManagedEntry[] => {
 	const entries = entriesOf(live);
 	const trees = entries.map(entry => (textAt(entry, 'fieldsType') ?? 'FieldsV1') === 'FieldsV1' ? readFieldsV1(valueAt(entry, ['fieldsV1'])?.value ?? null) : noFields);

@@ -1,14 +1,15 @@
 import type {FieldPath} from '../path.ts';
 import type {ManagedEntry} from './types.ts';
 
-/** Helm's field manager on what it applies, whichever operation (seen on 3.22.0 and 4.3.1, where the program is called `helm`). */
+/** Helm's field manager name for both `Apply` and `Update` (verified on Helm 3.22.0 and 4.3.1). */
 export const helmManager = 'helm';
 
 /**
-The manager that writes an object for its release: `helm` where it has an entry, else the one that holds most of the stored fields (Argo CD, Flux, a Helm program of another name); of equals the first. Null where nobody holds any.
-
-`storedPaths` are the leaves of the stored document.
-*/
+ * Finds the field manager that applies the release. This is `helm` if present, otherwise the first manager that owns
+ * the most stored fields (Argo CD, Flux or a tool that embeds Helm). Returns null if no stored field has an owner.
+ *
+ * `storedPaths` are the leaf paths of the stored document.
+ */
 export const oursOf = (entries: readonly ManagedEntry[], storedPaths: readonly FieldPath[]): string | null => {
 	const own = entries.filter(({subresource}) => subresource === null);
 	if (own.some(({manager}) => manager === helmManager)) {

@@ -4,7 +4,7 @@ import {isList, isMapping} from '../../record/json-kinds.ts';
 import {sameValue} from '../../record/same-value.ts';
 import {hasKeys, placeOfKeys, sameKeys} from './item-keys.ts';
 
-/** The position of the item that a step leads to; -1 where the list has none. */
+/** Returns the index of the list item that a segment selects, or -1. */
 const indexOf = (list: readonly JsonValue[], step: Segment): number => {
 	if (typeof step === 'number') {
 		return step < list.length ? step : -1;
@@ -19,10 +19,9 @@ const indexOf = (list: readonly JsonValue[], step: Segment): number => {
 		: list.findIndex(item => sameValue(item, step.value));
 };
 
-/** A value that was found; in a box, since null is a value. */
+/** The value is wrapped to distinguish a JSON null from a missing field. */
 export type Found = {readonly value: JsonValue} | null;
 
-/** One step into a value; null where it leads nowhere. */
 export const stepInto = (value: JsonValue, step: Segment): Found => {
 	if (isList(value)) {
 		const item = value[indexOf(value, step)];
@@ -32,7 +31,7 @@ export const stepInto = (value: JsonValue, step: Segment): Found => {
 	return typeof step === 'string' && isMapping(value) && Object.hasOwn(value, step) ? {value: value[step]!} : null;
 };
 
-/** What stands at a path of an object; null where nothing does. Items of lists are found by their merge keys, by value or by position, as the step says. */
+/** Looks up a path and returns null if it does not exist. List items are selected by merge keys, value or index. */
 export const valueAt = (root: JsonValue, path: FieldPath): Found => {
 	let found: Found = {value: root};
 	for (const step of path) {
@@ -46,7 +45,7 @@ export const valueAt = (root: JsonValue, path: FieldPath): Found => {
 	return found;
 };
 
-/** The concrete way to what `valueAt` finds: keys, and positions of lists; null where nothing stands there. */
+/** Resolves a field path to plain keys and list indexes, or returns null if it does not exist. */
 export const placeAt = (root: JsonValue, path: FieldPath): ReadonlyArray<string | number> | null => {
 	const place: Array<string | number> = [];
 	let value = root;
@@ -63,7 +62,10 @@ export const placeAt = (root: JsonValue, path: FieldPath): ReadonlyArray<string 
 	return place;
 };
 
-/** Whether a step of an ownership entry is the step of a path that somebody asks for. `around` is the live value that both lead into: a position is met by the keys or the value of the item that stands there. */
+/**
+ * Whether a `managedFields` segment and a requested segment select the same child of the live `parent`. An index
+ * matches if the item at that index has the given merge keys or value.
+ */
 export const isSameStep = (owned: Segment, asked: Segment, around: JsonValue): boolean => {
 	if (typeof owned === 'string' || typeof asked === 'string') {
 		return owned === asked;

@@ -1,18 +1,18 @@
 import type {FieldPath} from '../path.ts';
 
-/** One writer's claim on an object: an entry of `metadata.managedFields`, its `fieldsV1` as questions. */
+/** An entry of `metadata.managedFields`, with methods for querying its `fieldsV1` set. */
 export type ManagedEntry = {
 	readonly manager: string;
-	/** `Apply` or `Update`; as written. */
+	/** `Apply` or `Update`, as reported by the server. */
 	readonly operation: string;
 	readonly subresource: string | null;
-	/** RFC 3339 as the server wrote it. Entries of `scale` have none (seen on 1.37.2). */
+	/** An RFC 3339 timestamp. Entries for the `scale` subresource have none (verified on Kubernetes 1.37.2). */
 	readonly time: string | null;
 	readonly apiVersion: string | null;
-	/** Whether it holds this very field, or the list or mapping around it as one piece. A step by position is met through the live item's own keys. */
+	/** Whether the manager owns this field or an atomic parent. List indexes are resolved against the live resource. */
 	readonly owns: (path: FieldPath) => boolean;
-	/** Whether it holds a field inside of this one. */
+	/** Whether the manager owns any descendant of this field. */
 	readonly ownsBelow: (path: FieldPath) => boolean;
-	/** Every field that it holds. */
+	/** Lists every field that the manager owns. */
 	readonly paths: () => readonly FieldPath[];
 };

@@ -1,21 +1,24 @@
-/** What identifies a writer in `managedFields`. */
 export type WriterEntry = {readonly manager: string; readonly operation: string; readonly subresource: string | null};
 
 type Known = {
-	/** The manager's name; one that ends in `*` is the beginning of the name. */
+	/** The field manager name. A trailing `*` makes it a prefix match. */
 	readonly manager: string;
-	/** Only with this operation; any where it is left out. */
+	/** If omitted, any operation matches. */
 	readonly operation?: 'Apply' | 'Update';
-	/** Only with this subresource; any where it is left out. */
+	/** If omitted, any subresource matches. */
 	readonly subresource?: string;
 	readonly words: string;
 };
 
 /**
-Writers that people meet, in words; the first that fits counts. Helm writes as `helm`, whatever its program is called (4.3.1 run as `helm4`, 3.22.0 as `helm3`); the names with a version are those of programs that have built it in.
-
-kubectl's names and those of the controllers were seen on 1.37.2. The others are the default field managers of their programs: an `Update` without a manager of its own gets the part of the user agent before the slash, which for Go programs is the name of the binary. What an admission webhook changes is booked on whoever sent the request, so injectors show up only where they write themselves.
-*/
+ * Display labels for common field managers. The first match wins.
+ *
+ * Helm uses `helm` regardless of the binary name (verified with 4.3.1 run as `helm4` and 3.22.0 as `helm3`). Versioned
+ * names come from programs that embed Helm. The kubectl and controller names were verified on Kubernetes 1.37.2. The
+ * rest are each tool's default: an `Update` without a field manager uses the user agent up to the slash, which for Go
+ * programs is the binary name. Admission webhook changes are attributed to the requester, so injectors appear only when
+ * they make their own requests.
+ */
 export const knownWriters: readonly Known[] = [
 	{manager: 'helm', operation: 'Apply', words: 'Helm, server-side'},
 	{manager: 'helm', operation: 'Update', words: 'Helm, client-side'},
@@ -23,7 +26,7 @@ export const knownWriters: readonly Known[] = [
 	{manager: 'helm4*', words: 'Helm'},
 	{manager: 'helm-v*', words: 'Helm'},
 	{manager: 'helm.exe', words: 'Helm'},
-	{manager: 'Go-http-client', words: 'a Go program without a name of its own, such as an old Helm'},
+	{manager: 'Go-http-client', words: 'an unnamed Go client, such as an old Helm version'},
 
 	{manager: 'kubectl', subresource: 'scale', words: 'kubectl scale'},
 	{manager: 'kubectl-edit', words: 'kubectl edit'},
@@ -43,18 +46,18 @@ export const knownWriters: readonly Known[] = [
 	{manager: 'kubectl-taint', words: 'kubectl taint'},
 	{manager: 'kubectl*', words: 'kubectl'},
 	{manager: 'oc', words: 'OpenShift\'s oc'},
-	{manager: 'before-first-apply', words: 'whoever wrote it before the first server-side apply'},
+	{manager: 'before-first-apply', words: 'an unknown client, before the first server-side apply'},
 
 	{manager: 'kube-controller-manager', subresource: 'scale', words: 'a HorizontalPodAutoscaler'},
-	{manager: 'kube-controller-manager', words: 'a controller of Kubernetes'},
+	{manager: 'kube-controller-manager', words: 'a Kubernetes controller'},
 	{manager: 'kube-scheduler', words: 'the scheduler'},
 	{manager: 'kube-apiserver', words: 'the API server'},
-	{manager: 'kubelet', words: 'the kubelet of a node'},
-	{manager: 'clusterrole-aggregation-controller', words: 'the aggregation of ClusterRoles'},
+	{manager: 'kubelet', words: 'the kubelet'},
+	{manager: 'clusterrole-aggregation-controller', words: 'the ClusterRole aggregation controller'},
 	{manager: 'cloud-controller-manager', words: 'the cloud provider\'s controller'},
 	{manager: 'aws-cloud-controller-manager', words: 'the cloud provider\'s controller'},
 	{manager: 'azure-cloud-controller-manager', words: 'the cloud provider\'s controller'},
-	{manager: 'gke-*', words: 'a controller of GKE'},
+	{manager: 'gke-*', words: 'a GKE controller'},
 	{manager: 'aws-load-balancer-controller', words: 'the AWS load balancer controller'},
 	{manager: 'cluster-autoscaler', words: 'the cluster autoscaler'},
 	{manager: 'karpenter', words: 'Karpenter'},
@@ -69,8 +72,8 @@ export const knownWriters: readonly Known[] = [
 	{manager: 'argo-rollouts*', words: 'Argo Rollouts'},
 	{manager: 'rollouts-controller', words: 'Argo Rollouts'},
 	{manager: 'flagger', words: 'Flagger'},
-	{manager: 'kustomize-controller', words: 'Flux, by a Kustomization'},
-	{manager: 'helm-controller', words: 'Flux, by a HelmRelease'},
+	{manager: 'kustomize-controller', words: 'a Flux Kustomization'},
+	{manager: 'helm-controller', words: 'a Flux HelmRelease'},
 	{manager: 'flux', words: 'Flux'},
 	{manager: 'fleetagent', words: 'Fleet'},
 	{manager: 'rancher*', words: 'Rancher'},
@@ -87,8 +90,8 @@ export const knownWriters: readonly Known[] = [
 	{manager: 'apiextensions.crossplane.io/*', words: 'Crossplane'},
 	{manager: 'ansible*', words: 'Ansible'},
 
-	{manager: 'cert-manager-cainjector', words: 'cert-manager, which fills in certificates of authorities'},
-	{manager: 'cainjector', words: 'cert-manager, which fills in certificates of authorities'},
+	{manager: 'cert-manager-cainjector', words: 'the cert-manager CA injector'},
+	{manager: 'cainjector', words: 'the cert-manager CA injector'},
 	{manager: 'cert-manager*', words: 'cert-manager'},
 	{manager: 'pilot-discovery', words: 'Istio'},
 	{manager: 'istio*', words: 'Istio'},
@@ -96,18 +99,18 @@ export const knownWriters: readonly Known[] = [
 	{manager: 'external-secrets', words: 'External Secrets'},
 	{manager: 'kyverno*', words: 'Kyverno'},
 	{manager: 'gatekeeper*', words: 'Gatekeeper'},
-	{manager: 'velero*', words: 'Velero, by a restore'},
+	{manager: 'velero*', words: 'a Velero restore'},
 
 	{manager: 'k9s', words: 'k9s'},
 	{manager: 'node-fetch', words: 'a desktop client such as Lens'},
-	{manager: 'Mozilla', words: 'a dashboard in a browser'},
+	{manager: 'Mozilla', words: 'a web dashboard'},
 	{manager: 'dashboard*', words: 'the Kubernetes dashboard'},
 	{manager: 'fabric8-kubernetes-client', words: 'a Java program'},
-	{manager: 'OpenAPI-Generator', words: 'a program with a generated client, often Python'},
+	{manager: 'OpenAPI-Generator', words: 'a generated API client, often Python'},
 	{manager: 'curl', words: 'curl'},
-	{manager: 'manager', words: 'an operator without a name of its own'},
-	{manager: 'controller', words: 'an operator without a name of its own'},
-	{manager: 'operator', words: 'an operator without a name of its own'},
+	{manager: 'manager', words: 'an unnamed operator'},
+	{manager: 'controller', words: 'an unnamed operator'},
+	{manager: 'operator', words: 'an unnamed operator'},
 ];
 
 const fits = (known: Known, entry: WriterEntry): boolean =>
@@ -115,5 +118,5 @@ const fits = (known: Known, entry: WriterEntry): boolean =>
 	&& (known.operation === undefined || known.operation === entry.operation)
 	&& (known.subresource === undefined || known.subresource === entry.subresource);
 
-/** A writer in words, to be said after "by"; null for one that nobody knows. */
+/** Returns a label that can follow "by" in a sentence, or null for an unrecognized field manager. */
 export const writerWords = (entry: WriterEntry): string | null => knownWriters.find(known => fits(known, entry))?.words ?? null;

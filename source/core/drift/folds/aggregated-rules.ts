@@ -10,11 +10,11 @@ const aggregates = (role: JsonValue): boolean => {
 
 const isClusterRole = ({group, kind}: FoldContext): boolean => group === 'rbac.authorization.k8s.io' && kind === 'ClusterRole';
 
-/** The rules of a ClusterRole that aggregates others are written by a controller, over what is stored. The aggregation itself is the chart's. */
+/** A controller overwrites the rules of an aggregated ClusterRole. Changes to `aggregationRule` are still drift. */
 export const aggregatedRules: Fold = {
 	code: 'aggregated-rules',
 	kind: 'owner',
 	reason: (_change, context) => isClusterRole(context) && context.shape[0] === 'rules' && aggregates(context.desired) && aggregates(context.live)
-		? 'a controller fills in the rules of a ClusterRole that aggregates others'
+		? 'a controller manages the rules of an aggregated ClusterRole'
 		: null,
 };

@@ -7,7 +7,7 @@ import {holdersOf} from './holders-of.ts';
 import {isLeftOut} from './shapes/is-empty.ts';
 import {placeOf} from './shapes/place-of.ts';
 
-/** Fields that the API server or a controller of Kubernetes fills in once, by kind. */
+/** Fields that the API server or a Kubernetes controller assigns once, keyed by `group/kind`. */
 const fields: Readonly<Record<string, readonly string[]>> = {
 	'/Service': ['spec.clusterIP', 'spec.clusterIPs', 'spec.clusterIPs.[]', 'spec.ipFamilies', 'spec.ipFamilies.[]', 'spec.ipFamilyPolicy', 'spec.ports.[].nodePort', 'spec.healthCheckNodePort'],
 	'/PersistentVolumeClaim': ['spec.volumeName', 'spec.storageClassName', 'spec.volumeAttributesClassName'],
@@ -24,7 +24,6 @@ const jobLabels = ['batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/jo
 const isJobLabel = (shape: readonly string[]): boolean => ['spec.selector.matchLabels', 'metadata.labels', 'spec.template.metadata.labels'].some(path =>
 	jobLabels.some(label => shape.join('.') === `${path}.${label}`));
 
-/** Guards that keep an object until a controller has let go of it. */
 const finalizers: Readonly<Record<string, readonly string[]>> = {
 	'/PersistentVolumeClaim': ['kubernetes.io/pvc-protection'],
 	'/PersistentVolume': ['kubernetes.io/pv-protection', 'external-attacher', 'external-provisioner.volume.kubernetes.io/finalizer'],
@@ -40,11 +39,11 @@ const isGuard = (key: string, shape: readonly string[], live: JsonValue): boolea
 		typeof value === 'string' && ((finalizers[key] ?? []).includes(value) || (key === '/PersistentVolume' && value.startsWith('external-attacher/'))));
 };
 
-/** The labels of a Job's own pods, all of a mapping. */
+/** Whether the value consists only of the labels that Kubernetes generates for a Job's pods. */
 const isJobPart = (shape: readonly string[], live: JsonValue): boolean => isJobLabel(shape)
 	|| (isMapping(live) && Object.entries(live).length > 0 && Object.entries(live).every(([name, inner]) => isJobPart([...shape, name], inner)));
 
-/** The whole of a namespace's spec is its finalizer. */
+/** A Namespace spec contains nothing but the `kubernetes` finalizer. */
 const isNamespacePart = (live: JsonValue): boolean => live === 'kubernetes'
 	|| (isList(live) && live.length > 0 && live.every(isNamespacePart))
 	|| (isMapping(live) && Object.keys(live).length === 1 && isNamespacePart(live['finalizers'] ?? null));
@@ -68,23 +67,24 @@ const isOfKind = ({live}: RawChange, {group, kind, shape, desired}: FoldContext)
 
 const controllers: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'cloud-controller-manager', 'csi-provisioner', 'external-provisioner']);
 
-/** Whether anybody but Helm, the server and its controllers holds the value. */
+/** Whether the field has an owner other than the release's field manager and the control plane. */
 const isForeign = ({path}: RawChange, context: FoldContext): boolean => holdersOf(context, path).some(({manager}) => manager !== context.ours && !controllers.has(manager));
 
-/** A namespace is named by its label and guarded whoever created it, and nobody can change either. */
+/** Every Namespace gets its name label and finalizer, regardless of who created it. */
 const isForced = ({group, kind}: FoldContext): boolean => group === '' && kind === 'Namespace';
 
 /**
-What the cluster allots once to each object: addresses, node ports, a volume, the default class, the labels by which a Job knows its pods, guards against early deletion.
-
-A value that another writer holds was chosen by somebody and is none of it.
-*/
+ * Ignores values that the cluster assigns: IP addresses, node ports, volume bindings, default classes, Job labels and
+ * protection finalizers.
+ *
+ * A value owned by another field manager was set deliberately and is not ignored.
+ */
 export const allocated: Fold = {
 	code: 'allocated',
 	kind: 'meaning',
 	reason(change, context) {
 		const place = placeOf(context.group, context.kind, context.shape);
 		const isStored = change.change === 'missing' || (change.change === 'changed' && (place?.part !== 'field' || !isLeftOut(place.shape, change.stored)));
-		return !isStored && isOfKind(change, context) && (isForced(context) || !isForeign(change, context)) ? 'the cluster allots this to each object' : null;
+		return !isStored && isOfKind(change, context) && (isForced(context) || !isForeign(change, context)) ? 'the cluster assigns this value' : null;
 	},
 };

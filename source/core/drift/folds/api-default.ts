@@ -4,7 +4,10 @@ import {isDefault} from './defaults/is-default.ts';
 import {isLeftOut} from './shapes/is-empty.ts';
 import {placeOf} from './shapes/place-of.ts';
 
-/** A field that nobody stored, with the value that the API server gives it, whoever is booked as its owner: a client-side apply of Helm owns the defaults too (seen on 3.22.0 and 4.3.1). */
+/**
+ * Ignores API server defaults for fields that the manifest omits. Ownership is not checked, because a client-side apply
+ * makes Helm the owner of defaulted fields too (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const apiDefault: Fold = {
 	code: 'api-default',
 	kind: 'meaning',
@@ -22,6 +25,6 @@ export const apiDefault: Fold = {
 			path: change.path,
 			context,
 		};
-		return isDefault(place, change.live, around) ? 'the API server fills this in where nothing is stored' : null;
+		return isDefault(place, change.live, around) ? 'the API server sets this default when the manifest omits the field' : null;
 	},
 };

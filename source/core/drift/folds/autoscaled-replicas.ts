@@ -3,7 +3,10 @@ import {valueAt} from '../fields/steps.ts';
 import type {Fold} from '../fold.ts';
 import {holdersOf} from './holders-of.ts';
 
-/** Autoscalers by the managers that they write as. Through the scale subresource the horizontal one writes as the controller manager (seen on 1.37.2). */
+/**
+ * The HorizontalPodAutoscaler is matched separately: it writes to the scale subresource as `kube-controller-manager`
+ * (verified on Kubernetes 1.37.2).
+ */
 const autoscalers = /^(?:keda|kube-downscaler|.*autoscaler)/v;
 
 const isAutoscaler = ({manager, subresource}: ManagedEntry): boolean => (manager === 'kube-controller-manager' && subresource === 'scale') || autoscalers.test(manager);
@@ -11,10 +14,11 @@ const isAutoscaler = ({manager, subresource}: ManagedEntry): boolean => (manager
 const mayScaleToZero = ({manager}: ManagedEntry): boolean => /^(?:keda|kube-downscaler)/v.test(manager);
 
 /**
-The number of replicas under an autoscaler: it is told by the object that scales it, or by who wrote the number.
-
-What a person wrote last is a change all the same, and so is zero, at which the horizontal autoscaler stops working, unless one that does so on purpose wrote it.
-*/
+ * Ignores the replica count if an autoscaler targets the workload or owns the field.
+ *
+ * Manual scaling is still drift. So is a count of zero, which disables a HorizontalPodAutoscaler, unless it was set by
+ * an autoscaler that supports scaling to zero.
+ */
 export const autoscaledReplicas: Fold = {
 	code: 'autoscaled-replicas',
 	kind: 'owner',

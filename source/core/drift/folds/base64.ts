@@ -9,7 +9,7 @@ const bytesOf = (value: JsonValue): Uint8Array | null => {
 	return decoded?.ok === true ? decoded.bytes : null;
 };
 
-/** The same bytes with other line breaks: the API server decodes base64 and writes it anew in one line (seen on 1.37.2). */
+/** Ignores line breaks in base64, which the API server re-encodes on one line (verified on Kubernetes 1.37.2). */
 export const base64: Fold = {
 	code: 'base64',
 	kind: 'meaning',
@@ -20,6 +20,6 @@ export const base64: Fold = {
 		}
 
 		const [before, now] = [bytesOf(stored), bytesOf(live)];
-		return before !== null && now !== null && Buffer.compare(before, now) === 0 ? 'the same bytes, with other line breaks in the base64' : null;
+		return before !== null && now !== null && Buffer.compare(before, now) === 0 ? 'the base64 values differ only in line breaks' : null;
 	},
 };

@@ -12,7 +12,6 @@ const places: ReadonlyMap<string, readonly string[]> = new Map([
 	['apiregistration.k8s.io/APIService', ['spec.caBundle']],
 ]);
 
-/** Injectors that ask for no annotation, and those that do, by the managers that they write as. */
 const injectors = /cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/v;
 
 const asks: readonly string[] = [
@@ -30,7 +29,7 @@ const annotated = (object: JsonValue): boolean => {
 	return isMapping(annotations) && asks.some(name => Object.hasOwn(annotations, name));
 };
 
-/** What charts write where an injector is to fill in: nothing, or a line break. */
+/** Charts use an empty value or a base64-encoded newline as the placeholder for an injected bundle. */
 const placeholders: ReadonlySet<JsonValue> = new Set([null, '', 'Cg==', 'Cgo=']);
 
 const isInjected = ({stored, path}: RawChange, context: FoldContext): boolean => placeholders.has(stored)
@@ -38,15 +37,16 @@ const isInjected = ({stored, path}: RawChange, context: FoldContext): boolean =>
 	|| holdersOf(context, path).some(({manager}) => injectors.test(manager));
 
 /**
-The certificate of an authority that somebody fills in at run time: cert-manager, a certificate job of the chart, OpenShift.
-
-Only where the chart leaves it open, asks for it by an annotation, or an injector holds it: a bundle that the chart stores and a person replaced is a change. So is one that was taken away.
-*/
+ * Ignores a CA bundle injected at runtime, for example by cert-manager, OpenShift or a chart's certificate Job.
+ *
+ * Applies only if the chart has a placeholder or an injection annotation, or if an injector owns the field. A bundle
+ * that was removed or manually replaced is drift.
+ */
 export const caBundle: Fold = {
 	code: 'ca-bundle',
 	kind: 'owner',
 	reason: (change, context) => (places.get(`${context.group}/${context.kind}`) ?? []).includes(context.shape.join('.'))
 		&& change.live !== null && change.live !== '' && isInjected(change, context)
-		? 'the certificate of the authority is filled in at run time'
+		? 'the CA bundle is injected at runtime'
 		: null,
 };

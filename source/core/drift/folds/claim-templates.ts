@@ -9,7 +9,7 @@ const filledIn: Readonly<Record<string, JsonValue>> = {
 	'spec.volumeMode': 'Filesystem',
 };
 
-/** What the API server makes of a StatefulSet's claims: it names their kind and gives each a status, which a manifest cannot change. */
+/** Ignores the type fields, volume mode and status that the API server adds to `volumeClaimTemplates`. */
 export const claimTemplates: Fold = {
 	code: 'claim-templates',
 	kind: 'meaning',
@@ -20,12 +20,12 @@ export const claimTemplates: Fold = {
 		}
 
 		if (rest[0] === 'status') {
-			return 'the status of a claim in a StatefulSet says nothing, and the API server sets it itself';
+			return 'the API server sets the status of volumeClaimTemplates, and it has no effect';
 		}
 
 		const name = rest.join('.');
 		const isFilled = (change === 'extra' || stored === null || stored === '') && Object.hasOwn(filledIn, name) && live === filledIn[name];
 		const isSpec = name === 'spec' && change === 'extra' && isMapping(live) && sameValue(live, {volumeMode: 'Filesystem'});
-		return isFilled || isSpec ? 'the API server fills this in for each claim of a StatefulSet' : null;
+		return isFilled || isSpec ? 'the API server adds this to every entry in volumeClaimTemplates' : null;
 	},
 };

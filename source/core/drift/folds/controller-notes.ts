@@ -1,13 +1,12 @@
 import {isMapping} from '../../record/json-kinds.ts';
 import type {Fold} from '../fold.ts';
 
-/** Annotations that controllers of Kubernetes write, by the kind that they write them on. */
 const notes: Readonly<Record<string, readonly string[]>> = {
 	'apps/Deployment': ['deployment.kubernetes.io/revision', 'deployment.kubernetes.io/revision-history'],
 	'apps/ReplicaSet': ['deployment.kubernetes.io/revision', 'deployment.kubernetes.io/desired-replicas', 'deployment.kubernetes.io/max-replicas'],
 	'apps/DaemonSet': ['deprecated.daemonset.template.generation'],
 	'batch/Job': ['batch.kubernetes.io/job-tracking'],
-	// Of an autoscaler that is read in its first version, which has no other place for them
+	// autoscaling/v1 has no fields for these, so it exposes them as annotations.
 	'autoscaling/HorizontalPodAutoscaler': ['autoscaling.alpha.kubernetes.io/conditions', 'autoscaling.alpha.kubernetes.io/current-metrics'],
 	'/PersistentVolumeClaim': [
 		'pv.kubernetes.io/bind-completed',
@@ -23,7 +22,7 @@ const notes: Readonly<Record<string, readonly string[]>> = {
 	'/Pod': ['kubernetes.io/limit-ranger'],
 };
 
-/** A controller's note on an object that it works on. Not `kubectl.kubernetes.io/restartedAt`: that is a person's. */
+/** Ignores annotations added by controllers. `kubectl.kubernetes.io/restartedAt` is excluded because a user sets it. */
 export const controllerNotes: Fold = {
 	code: 'controller-notes',
 	kind: 'owner',
@@ -35,6 +34,6 @@ export const controllerNotes: Fold = {
 
 		const known = notes[`${group}/${kind}`] ?? [];
 		const names = name === undefined && isMapping(live) ? Object.keys(live) : [name ?? ''];
-		return names.length > 0 && names.every(one => known.includes(one)) ? 'a controller of Kubernetes keeps a note here' : null;
+		return names.length > 0 && names.every(one => known.includes(one)) ? 'a Kubernetes controller manages this annotation' : null;
 	},
 };

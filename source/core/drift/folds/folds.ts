@@ -20,7 +20,7 @@ import {stringData} from './string-data.ts';
 import {tokenSecrets} from './token-secrets.ts';
 import {unknownField} from './unknown-field.ts';
 
-/** Why a difference is none, or not the release's; the first that gives a reason counts. The narrow ones stand before the wide ones, so that the reason is the one that people know the matter by. */
+/** The first match wins. Specific normalizers come before general ones, so users see the most helpful reason. */
 export const folds: readonly Fold[] = [
 	serverMetadata,
 	status,
@@ -41,6 +41,6 @@ export const folds: readonly Fold[] = [
 	apiDefault,
 	quantity,
 	intOrString,
-	// Last: only where nothing else explains the number
+	// Runs last, so that it applies only if nothing else explains the replica count.
 	autoscaledReplicas,
 ];

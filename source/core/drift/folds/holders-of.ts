@@ -3,5 +3,5 @@ import type {FieldPath} from '../path.ts';
 import type {FoldContext} from '../fold.ts';
 import type {ManagedEntry} from '../fields/types.ts';
 
-/** Who holds a live field, or anything inside of it. Nobody holds what the server filled in; a suspect, as blame knows one, is no holder. */
+/** Returns the managers that own a field or its descendants. Unlike `findFieldOwner`, this never guesses. */
 export const holdersOf = ({managers}: Pick<FoldContext, 'managers'>, path: FieldPath): readonly ManagedEntry[] => managers.filter(entry => isHolder(entry, path));

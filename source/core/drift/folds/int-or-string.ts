@@ -4,7 +4,10 @@ import {placeOf} from './shapes/place-of.ts';
 
 const numberOf = (value: JsonValue): string | null => typeof value === 'number' || (typeof value === 'string' && /^(?:0|[1-9]\d*)$/v.test(value)) ? String(value) : null;
 
-/** A number with and without quotes where the API takes either (`targetPort`, `maxSurge`, the port of a probe). A quoted number is no valid name of a port, so there is nothing else that it could mean. */
+/**
+ * Treats `80` and `"80"` as equal in IntOrString fields such as `targetPort` and `maxSurge`. This is unambiguous,
+ * because a number is not a valid port name.
+ */
 export const intOrString: Fold = {
 	code: 'int-or-string',
 	kind: 'meaning',
@@ -12,7 +15,7 @@ export const intOrString: Fold = {
 		const place = placeOf(group, kind, shape);
 		const number = numberOf(stored);
 		return place?.shape.value.form === 'intOrString' && change === 'changed' && number !== null && number === numberOf(live)
-			? `${number} is the same number with and without quotes here`
+			? `this field treats ${number} the same with or without quotes`
 			: null;
 	},
 };

@@ -23,7 +23,7 @@ const isTokenVolume = (item: JsonValue): boolean => isMapping(item) && tokenName
 
 const isToleration = (item: JsonValue): boolean => unreachable.some(one => sameValue(item, one));
 
-/** What counts at a place, for one value or each item of a list. */
+/** The lists that admission controllers append to, each with a predicate that recognizes the injected items. */
 const lists: ReadonlyArray<readonly [pattern: RegExp, counts: (item: JsonValue) => boolean]> = [
 	[/^spec\.tolerations$/v, isToleration],
 	[/^spec\.volumes$/v, isTokenVolume],
@@ -39,7 +39,7 @@ const values: Readonly<Record<string, JsonValue>> = {
 
 const resources = /^spec\.(?:initContainers|containers)\.\[\]\.resources(?:\.(?:limits|requests)(?:\..+)?)?$/v;
 
-/** A LimitRange of the namespace fills in resources and leaves a note about it. */
+/** The LimitRanger admission plugin adds this annotation when it sets default requests or limits. */
 const isLimited = (object: JsonValue): boolean => valueAt(object, ['metadata', 'annotations', 'kubernetes.io/limit-ranger']) !== null;
 
 const isFilledIn = (live: JsonValue, {shape, desired, live: object}: FoldContext): boolean => {
@@ -49,7 +49,7 @@ const isFilledIn = (live: JsonValue, {shape, desired, live: object}: FoldContext
 	}
 
 	if (Object.hasOwn(values, path)) {
-		// A priority class of the chart's own gives what it says, by the class
+		// If the chart sets a PriorityClass, these values come from that class.
 		const byClass = (path === 'spec.priority' || path === 'spec.preemptionPolicy') && typeof valueAt(desired, ['spec', 'priorityClassName'])?.value === 'string';
 		return byClass || live === values[path];
 	}
@@ -59,11 +59,14 @@ const isFilledIn = (live: JsonValue, {shape, desired, live: object}: FoldContext
 	return counts !== undefined && items.length > 0 && items.every(item => counts(item));
 };
 
-/** What admission puts into each Pod that is created by itself, not by a workload: the account and its token, two tolerations, the priority, the resources that a LimitRange says (seen on 1.37.2). */
+/**
+ * Ignores what admission controllers add to a standalone Pod: the service account and its token, two default
+ * tolerations, the priority and LimitRange defaults (verified on Kubernetes 1.37.2).
+ */
 export const podAdmission: Fold = {
 	code: 'pod-admission',
 	kind: 'meaning',
 	reason: ({change, live}, context) => context.group === '' && context.kind === 'Pod' && change === 'extra' && isFilledIn(live, context)
-		? 'the cluster puts this into each Pod that it admits'
+		? 'an admission controller adds this to every Pod'
 		: null,
 };

@@ -3,17 +3,20 @@ import type {JsonValue} from '../../record/types.ts';
 import type {Fold} from '../fold.ts';
 import {placeOf} from './shapes/place-of.ts';
 
-/** Custom resources name resources as Pods do; anything else in them may be a text that only looks like a quantity. */
+/** In custom resources, only requests and limits are assumed to be quantities. Other values may be plain strings. */
 const isByConvention = (shape: readonly string[]): boolean => shape.at(-3) === 'resources' && (shape.at(-2) === 'requests' || shape.at(-2) === 'limits');
 
 const roundsTo = (stored: JsonValue, live: JsonValue): boolean => {
-	const quantity = quantityOf(stored);
-	return quantity !== null && toThousandths(quantity) === quantityOf(live);
+	const amount = quantityOf(stored);
+	return amount !== null && toThousandths(amount) === quantityOf(live);
 };
 
 const printed = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
 
-/** One quantity written in two ways. The API server rewrites them (`0.1` to `100m`, `1024Mi` to `1Gi`), but only where the field is a quantity: in a ConfigMap `1000m` is a text. */
+/**
+ * Ignores equivalent quantities, which the API server canonicalizes (`0.1` to `100m`, `1024Mi` to `1Gi`). Applies only
+ * to quantity fields: in a ConfigMap, `1000m` is just a string.
+ */
 export const quantity: Fold = {
 	code: 'quantity',
 	kind: 'meaning',
@@ -28,6 +31,6 @@ export const quantity: Fold = {
 			return `${printed(stored)} and ${printed(live)} are the same quantity`;
 		}
 
-		return place?.part === 'entry' && roundsTo(stored, live) ? `the API server rounds ${printed(stored)} up to ${printed(live)}, since it keeps thousandths` : null;
+		return place?.part === 'entry' && roundsTo(stored, live) ? `the API server rounds ${printed(stored)} up to ${printed(live)} (precision is limited to 1m)` : null;
 	},
 };

@@ -1,11 +1,14 @@
 import type {Fold} from '../fold.ts';
 
-/** `resourceVersion` and `uid` are not here: a stored one that is not the live one makes the next write fail. */
+/** Excludes `resourceVersion` and `uid`, because a stale value in the manifest makes the next write fail. */
 const names: ReadonlySet<string> = new Set(['creationTimestamp', 'generation', 'managedFields', 'selfLink']);
 
 const liveNames: ReadonlySet<string> = new Set([...names, 'uid', 'resourceVersion']);
 
-/** What the API server writes about an object itself, whatever a manifest says: `creationTimestamp: null`, which generators leave behind, and the metadata of an object that was exported. */
+/**
+ * Ignores metadata that the API server sets regardless of the manifest. It typically appears in generated manifests
+ * (`creationTimestamp: null`) and exported resources.
+ */
 export const serverMetadata: Fold = {
 	code: 'server-metadata',
 	kind: 'meaning',

@@ -9,7 +9,7 @@ const part = (object: JsonValue, name: string): Mapping => {
 	return isMapping(value) ? value : {};
 };
 
-/** Whether a key of `stringData` is what the live `data` holds. */
+/** Whether a `stringData` value equals the decoded live `data` value with the same key. */
 const arrived = (key: string, {desired, live}: FoldContext): boolean => {
 	const [texts, data] = [part(desired, 'stringData'), part(live, 'data')];
 	const text = Object.hasOwn(texts, key) ? texts[key] ?? '' : null;
@@ -18,7 +18,10 @@ const arrived = (key: string, {desired, live}: FoldContext): boolean => {
 	return typeof text === 'string' && decoded?.ok === true && Buffer.compare(Buffer.from(text), decoded.bytes) === 0;
 };
 
-/** `stringData` of a Secret: the API server encodes it into `data`, where it wins over a stored key of the same name, and keeps nothing of it (seen on 1.37.2). Only as far as the very text arrived. */
+/**
+ * Ignores `stringData` values that match the live `data`. The API server encodes `stringData` into `data`, overriding
+ * keys of the same name, and then discards it (verified on Kubernetes 1.37.2).
+ */
 export const stringData: Fold = {
 	code: 'string-data',
 	kind: 'meaning',
@@ -31,6 +34,6 @@ export const stringData: Fold = {
 		const value = top === 'stringData' ? change.stored : change.live;
 		const keys = key === undefined ? (isMapping(value) ? Object.keys(value) : []) : [key];
 		const isArrived = keys.every(name => arrived(name, context)) && (keys.length > 0 || (top === 'stringData' && change.change === 'missing'));
-		return isArrived ? 'the API server keeps stringData as data, in base64' : null;
+		return isArrived ? 'the API server stores stringData as base64-encoded data' : null;
 	},
 };

@@ -6,7 +6,6 @@ import type {JsonValue} from '../../record/types.ts';
 
 const tokenType = 'kubernetes.io/service-account-token';
 
-/** What the token controller puts into a Secret of that type. */
 const tokenKeys: ReadonlySet<string> = new Set(['data.token', 'data.ca.crt', 'data.namespace', 'data.service-ca.crt', 'metadata.annotations.kubernetes.io/service-account.uid', 'metadata.labels.kubernetes.io/legacy-token-last-used']);
 
 const isGenerated = (item: JsonValue, account: JsonValue): boolean => {
@@ -26,7 +25,11 @@ const isTokensOwn = ({live}: RawChange, {shape, desired}: FoldContext): boolean 
 	return valueAt(desired, ['type'])?.value === tokenType && keys.length > 0 && keys.every(key => tokenKeys.has(key));
 };
 
-/** The token of a service account: before Kubernetes 1.24 a controller made a Secret for each and noted its name in the account (OpenShift does it still, for image pulls too); into a Secret of the token's type a controller writes the token itself. */
+/**
+ * Ignores generated service account tokens. Before Kubernetes 1.24, a controller created a Secret for each
+ * ServiceAccount and added a reference to it. OpenShift still does, also for image pull secrets. The token controller
+ * also populates every Secret of the service account token type.
+ */
 export const tokenSecrets: Fold = {
 	code: 'token-secrets',
 	kind: 'owner',
@@ -36,6 +39,6 @@ export const tokenSecrets: Fold = {
 		}
 
 		const isOwn = (context.kind === 'ServiceAccount' && isAccountsOwn(change, context)) || (context.kind === 'Secret' && isTokensOwn(change, context));
-		return isOwn ? 'a controller writes the tokens of service accounts' : null;
+		return isOwn ? 'a controller manages service account tokens' : null;
 	},
 };

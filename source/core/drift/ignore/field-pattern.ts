@@ -3,7 +3,7 @@ import type {Segment} from '../path.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-/** One step of a pattern: a token of a JSON Pointer, which is a key or a position; or, as our own paths write items of lists, keys with their values in text, or the item itself. */
+/** A JSON Pointer token (a key or an index), or a selector that matches a list item by merge keys or by value. */
 export type PatternStep =
 	| {readonly kind: 'token'; readonly text: string}
 	| {readonly kind: 'keys'; readonly keys: ReadonlyArray<readonly [name: string, value: string]>}
@@ -11,23 +11,23 @@ export type PatternStep =
 
 type ItemStep = Exclude<PatternStep, {readonly kind: 'token'}>;
 
-/** Fields that somebody named, as it was written and step by step; no step at all is the whole object. */
+/** A path from an ignore rule, as written and as parsed. An empty path selects the whole resource. */
 export type FieldPattern = {readonly text: string; readonly steps: readonly PatternStep[]};
 
-/** A pattern, or why a text is none, as the end of a sentence that begins with it. */
+/** On failure, `why` completes a sentence whose subject is the invalid pattern. */
 export type ReadPattern = {readonly ok: true; readonly value: FieldPattern} | {readonly ok: false; readonly why: string};
 
 const wrong = (why: string): ReadPattern => ({ok: false, why});
 
-/** RFC 6901: `~0` is a tilde, `~1` a slash, and a tilde before anything else is a mistake. */
+/** In RFC 6901, `~0` escapes a tilde and `~1` a slash. Any other use of `~` is invalid. */
 const readPointer = (text: string): ReadPattern => {
 	const stray = /~(?![01])/v.exec(text);
 	return stray === null
 		? {ok: true, value: {text, steps: text.split('/').slice(1).map(token => ({kind: 'token', text: token.replaceAll('~1', '/').replaceAll('~0', '~')}))}}
-		: wrong(`has a ~ that is neither ~0 (a tilde) nor ~1 (a slash), at its character ${stray.index + 1}`);
+		: wrong(`has an invalid ~ escape at character ${stray.index + 1}; use ~0 for a tilde or ~1 for a slash`);
 };
 
-/** The first step of a path of our own, and what comes behind it. */
+/** Matches the first segment of a dotted field path. */
 const grammar = /^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/v;
 
 const unquoted = (text: string): string | null => {
@@ -43,10 +43,10 @@ const readKeys = (text: string): PatternStep => ({
 	keys: text.split(/,(?=[^,=]+=)/v).map(pair => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)] as const),
 });
 
-/** A path as drift prints it: `spec.template.spec.containers[name=api].image`. */
+/** Parses a path in the format of the drift output: `spec.template.spec.containers[name=api].image`. */
 const readOwnPath = (text: string): ReadPattern => {
 	if (/^\$[.\[]/v.test(text)) {
-		return wrong('reads like a JSONPath; here it is a JSON Pointer, which begins with a slash (/spec/replicas), or a path as drift prints it (spec.replicas)');
+		return wrong('looks like JSONPath, which is not supported; use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)');
 	}
 
 	const steps: PatternStep[] = [];
@@ -57,7 +57,7 @@ const readOwnPath = (text: string): ReadPattern => {
 		const token = quoted === undefined ? key ?? position : unquoted(quoted);
 		const isMisplacedDot = key !== undefined && (dot === '') !== (steps.length === 0);
 		if (found === null || token === null || isMisplacedDot) {
-			return wrong(`is neither a JSON Pointer, which begins with a slash (/spec/replicas), nor a path as drift prints it, from its character ${text.length - rest.length + 1} on`);
+			return wrong(`is invalid at character ${text.length - rest.length + 1}; use a JSON Pointer (/spec/replicas) or a path from the drift output`);
 		}
 
 		steps.push(token === undefined ? (keys === undefined ? {kind: 'value', text: item!} : readKeys(keys)) : {kind: 'token', text: token});
@@ -67,9 +67,7 @@ const readOwnPath = (text: string): ReadPattern => {
 	return {ok: true, value: {text, steps}};
 };
 
-/**
-Reads which fields are meant: a JSON Pointer (RFC 6901; empty for the whole object), as Argo CD and Flux take them, or a path as drift prints it.
-*/
+/** Parses an RFC 6901 JSON Pointer, as used by Argo CD and Flux, or a path in the format of the drift output. */
 export const readFieldPattern = (text: string): ReadPattern => text === '' || text.startsWith('/') ? readPointer(text) : readOwnPath(text);
 
 const printed = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
@@ -77,10 +75,9 @@ const printed = (value: JsonValue): string => typeof value === 'string' ? value 
 const hasKeys = (item: JsonValue, keys: ReadonlyArray<readonly [string, string]>): boolean => isMapping(item)
 	&& keys.every(([name, value]) => Object.hasOwn(item, name) && printed(item[name]!) === value);
 
-/** Whether an item is the one that a step of our own paths names. */
 const isNamed = (item: JsonValue, step: ItemStep): boolean => step.kind === 'keys' ? hasKeys(item, step.keys) : printed(item) === step.text;
 
-/** The position that a step names in a list; -1 where it names none there. */
+/** Returns the index of the list item that a pattern segment selects, or -1. */
 const positionIn = (list: readonly JsonValue[], step: PatternStep): number => {
 	if (step.kind !== 'token') {
 		return list.findIndex(item => isNamed(item, step));
@@ -89,7 +86,7 @@ const positionIn = (list: readonly JsonValue[], step: PatternStep): number => {
 	return /^(?:0|[1-9]\d*)$/v.test(step.text) && Number(step.text) < list.length ? Number(step.text) : -1;
 };
 
-/** Both sides of one place; null where a side has nothing there. */
+/** The stored and live values of one field. A side is null if the field is missing there. */
 export type BothSides = {readonly stored: JsonValue; readonly live: JsonValue};
 
 const positionOf = (side: JsonValue, segment: Segment): number => {
@@ -98,10 +95,11 @@ const positionOf = (side: JsonValue, segment: Segment): number => {
 };
 
 /**
-Whether a step names what a segment of a difference's path leads to.
-
-A position counts in the stored list; in the live one only where the stored list has no such item, so that `2` may name a third item that somebody added, and never two items at once.
-*/
+ * Whether a pattern segment matches a segment of a difference's path.
+ *
+ * An index refers to the stored list, and to the live list only if it is out of range in the stored one. It can
+ * therefore select an added item, but never two items at once.
+ */
 export const namesSegment = (step: PatternStep, segment: Segment, {stored, live}: BothSides): boolean => {
 	if (typeof segment === 'string') {
 		return step.kind === 'token' && step.text === segment;
@@ -117,7 +115,7 @@ export const namesSegment = (step: PatternStep, segment: Segment, {stored, live}
 	return position === -1 ? storedAt === -1 && liveAt !== -1 && positionIn(liveList, step) === liveAt : position === storedAt;
 };
 
-/** What stands at a pattern's place on one side; null where nothing does. */
+/** Returns the value that a pattern selects, or null if there is none. */
 export const standsAt = (root: JsonValue, steps: readonly PatternStep[]): {readonly value: JsonValue} | null => {
 	let value = root;
 	for (const step of steps) {
@@ -140,7 +138,7 @@ export const standsAt = (root: JsonValue, steps: readonly PatternStep[]): {reado
 
 const isNothing = (value: JsonValue): boolean => value === null || (typeof value === 'object' && Object.keys(value).length === 0);
 
-/** A value without what stands at a pattern's place inside of it; null where nothing is left. */
+/** Returns a copy without the field that a pattern selects, or null if nothing remains. */
 export const without = (value: JsonValue, [step, ...rest]: readonly PatternStep[]): JsonValue => {
 	if (step === undefined) {
 		return null;

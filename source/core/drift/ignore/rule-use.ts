@@ -11,11 +11,10 @@ const isTarget = (rule: IgnoreRule, {apiVersion, kind, namespace, name}: ObjectD
 
 const storedOf = ({document}: ObjectDrift): JsonValue => document?.value ?? null;
 
-/** Whether one of the objects has a field that the rule names. What an unread object has is not known. */
+/** Whether any resource has a field that the rule selects. Unreadable resources are assumed to have it. */
 const hasField = ({paths}: IgnoreRule, objects: readonly ObjectDrift[]): boolean => objects.some(object => object.state === 'unknown'
 	|| paths.some(({steps}) => [storedOf(object), object.live].some(side => side !== null && standsAt(side, steps) !== null)));
 
-/** Why a rule folded nothing. */
 const idleOf = (rule: IgnoreRule, targets: readonly ObjectDrift[]): RuleUse['idle'] => {
 	if (targets.length === 0) {
 		return 'no-object';
@@ -24,14 +23,14 @@ const idleOf = (rule: IgnoreRule, targets: readonly ObjectDrift[]): RuleUse['idl
 	return hasField(rule, targets) ? 'no-difference' : 'no-field';
 };
 
-/** The rule behind each difference that a rule folded: the first that means it. */
+/** Returns the first matching rule for each difference that a rule ignored. */
 const rulesBehind = (rules: readonly IgnoreRule[], object: ObjectDrift): ReadonlyArray<IgnoreRule | null> => {
 	const ignored = object.folded.filter(({code}) => code === ignoredCode);
 	const own = ignored.length === 0 ? [] : rules.filter(rule => isTarget(rule, object));
 	return ignored.map(change => ruleFor(own, change, {stored: storedOf(object), live: object.live}));
 };
 
-/** What each rule of the config file did in one comparison, so that a rule that does nothing is seen before somebody relies on it. */
+/** Reports what each ignore rule matched, so users can spot rules that have no effect. */
 export const ruleUses = ({rules}: IgnoreRules, objects: readonly ObjectDrift[]): DriftReport['rules'] => {
 	const behind = rules.length === 0 ? [] : objects.flatMap(object => rulesBehind(rules, object));
 	return rules.map((rule): RuleUse => {

@@ -4,31 +4,32 @@ import {stepInto} from '../fields/steps.ts';
 import type {RawChange} from '../types.ts';
 import {namesSegment, without, type BothSides, type FieldPattern} from './field-pattern.ts';
 
-/** Which objects a rule is for; null takes any. An empty group is the core group, an empty namespace that of cluster-scoped objects. */
+/** Null matches anything. An empty group is the core group; an empty namespace matches cluster-scoped resources. */
 export type RuleTarget = {readonly group: Glob | null; readonly kind: Glob | null; readonly namespace: Glob | null; readonly name: Glob | null};
 
-/** A team's word that some differences are none of its business. */
+/** A `drift.ignore` entry from the config file. */
 export type IgnoreRule = {
-	/** Its place among the rules of its file, from 1. */
+	/** The rule's position in the list, starting at 1. */
 	readonly number: number;
-	/** Where it begins in the file, from 1. */
+	/** The line on which the rule begins, starting at 1. */
 	readonly line: number;
 	readonly target: RuleTarget;
 	readonly paths: readonly FieldPattern[];
-	/** Why, in the team's words; null where none was given. */
+	/** The explanation given in the config file, if any. */
 	readonly reason: string | null;
 };
 
-/** An object as a rule's target knows it. */
 export type RuleObject = {readonly group: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
 
-/** Whether a rule is for an object. */
 export const isFor = ({target}: IgnoreRule, {group, kind, namespace, name}: RuleObject): boolean => matchesGlob(target.group, group)
 	&& matchesGlob(target.kind, kind)
 	&& matchesGlob(target.namespace, namespace ?? '')
 	&& matchesGlob(target.name, name);
 
-/** How a pattern lies to a difference: `around` it, so that all of it is meant; `inside`, with the steps that lead further in; null where they have nothing to do with each other. */
+/**
+ * `around` if the pattern covers the whole difference, `inside` with the remaining segments if it covers part of it,
+ * and null if they do not overlap.
+ */
 type Lie = 'around' | {readonly inside: FieldPattern['steps']} | null;
 
 const lieOf = ({steps}: FieldPattern, {path}: RawChange, object: BothSides): Lie => {
@@ -51,10 +52,11 @@ const lieOf = ({steps}: FieldPattern, {path}: RawChange, object: BothSides): Lie
 };
 
 /**
-The first of the rules that means a difference; null where none does.
-
-`rules` are those for the object, whose whole sides are `object`. A rule means what is at its paths and below. A difference that is larger, such as a mapping that one side lacks, is meant where nothing of it is left without what all the rules name.
-*/
+ * Returns the first rule that ignores a difference, or null. `rules` must already be filtered for the resource.
+ *
+ * A rule covers its paths and everything below them. A larger difference, such as a missing map, is ignored if both
+ * sides are equal after removing the paths of all rules.
+ */
 export const ruleFor = (rules: readonly IgnoreRule[], change: RawChange, object: BothSides): IgnoreRule | null => {
 	let {stored, live} = change;
 	let first: IgnoreRule | null = null;

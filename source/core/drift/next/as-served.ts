@@ -2,7 +2,10 @@ import {Buffer} from 'node:buffer';
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-/** A document as the API serves it: what a Secret says in `stringData` stands in `data`, in base64, and wins over the same key there (seen on 1.37.2). */
+/**
+ * Encodes a Secret's `stringData` into `data` as the API server does, overriding keys of the same name (verified on
+ * Kubernetes 1.37.2). Other documents are returned unchanged.
+ */
 export const asServed = (document: JsonValue): JsonValue => {
 	if (!isMapping(document) || document['kind'] !== 'Secret') {
 		return document;

@@ -7,22 +7,24 @@ import type {JsonValue} from '../../record/types.ts';
 import {isOwn} from './claims.ts';
 import type {PlannedWrite, WriteContext} from './types.ts';
 
-/** A field that a server-side apply wants with another value while somebody else holds it. */
+/** A field that server-side apply would change but that another field manager owns. */
 export type Conflict = {readonly entry: ManagedEntry; readonly path: FieldPath};
 
 const isEmpty = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
-// Selectors are set as one piece by the API's own schema; an empty mapping anywhere else may be filled by anyone
+// Selectors are atomic in the API schema. Any manager may add keys to other empty maps.
 const isSelector = (path: FieldPath): boolean => {
 	const last = path.at(-1);
 	return typeof last === 'string' && /selector$/iv.test(last);
 };
 
 /**
-The conflicts that a server-side apply of a document meets without `--force-conflicts`; the API server then refuses the whole object.
-
-A field conflicts where another writer holds it and the document has it with another value, letter by letter: `0.1` conflicts with `100m`, though they are the same quantity, and a null conflicts with any value that is held as one piece (seen on 1.37.2). `stringData` of a Secret is a field of its own that no live object shows, so another server-side writer of it always conflicts. The status is not applied.
-*/
+ * Predicts the conflicts of a server-side apply without `--force-conflicts`. One conflict fails the whole resource.
+ *
+ * A field conflicts if another manager owns it and the values differ literally: `0.1` conflicts with `100m`, and null
+ * conflicts with any atomic value (verified on Kubernetes 1.37.2). A Secret's `stringData` is never stored, so it
+ * always conflicts with another manager that applied it. The status is not applied.
+ */
 export const conflictsOf = (write: PlannedWrite, context: WriteContext): readonly Conflict[] => {
 	const {entries, live} = context;
 	return entries.filter(entry => !isOwn(entry, write, context)).flatMap(entry => entry.paths()

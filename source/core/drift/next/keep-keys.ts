@@ -13,10 +13,12 @@ const isVolume = (wanted: JsonValue, path: FieldPath): boolean => {
 const isStrategy = (wanted: JsonValue, path: FieldPath): boolean => isMapping(wanted) && wanted['kind'] === 'Deployment' && path.length === 2 && path[0] === 'spec' && path[1] === 'strategy';
 
 /**
-Whether a client-side patch of this mapping drops the keys that the manifest does not have: the strategy of a Deployment and the volumes of a pod are merged with `retainKeys`, once anything in them differs.
-
-Seen on 3.22.0 and 4.3.1: a hand-made `emptyDir` in place of a stored `configMap` goes, where server-side apply ends with two sources and is refused.
-*/
+ * Whether a client-side patch drops the keys of this map that are not in the manifest. Deployment strategies and Pod
+ * volumes are patched with `retainKeys` whenever anything in them differs.
+ *
+ * Verified on Helm 3.22.0 and 4.3.1: if a `configMap` volume was manually changed to `emptyDir`, the patch removes
+ * `emptyDir`, whereas server-side apply keeps both sources and is rejected.
+ */
 export const keepsKeys = (wanted: JsonValue, live: JsonValue, path: FieldPath): boolean => {
 	if (!isVolume(wanted, path) && !isStrategy(wanted, path)) {
 		return false;

@@ -1,18 +1,17 @@
 import type {WriteMethod} from './types.ts';
 
-/** What decides how the next writes are done. */
 export type MethodFacts = {
-	/** The major of the Helm that will run; null where none was found. */
+	/** The major version of the Helm binary, or null if none was found. */
 	readonly major: number | null;
-	/** `apply_method` of the last revision; null where the record has none, as Helm 3 leaves it. */
+	/** The latest revision's `apply_method`. Null for records written by Helm 3, which does not set it. */
 	readonly last: string | null;
-	/** Of the newest deployed revision; the last one's where none is deployed. */
+	/** The apply method of the newest deployed revision, or of the latest revision if none is deployed. */
 	readonly deployed: string | null;
-	/** Of the revision that a rollback goes to. */
+	/** The apply method of the rollback target. */
 	readonly target: string | null;
 };
 
-/** How a write is done, and whether it takes Helm's client-side claims over first. */
+/** `migrates` is true if Helm first converts its client-side field ownership to server-side ownership. */
 export type PlannedMethod = {readonly method: WriteMethod | null; readonly migrates: boolean};
 
 const methodOf = (major: number | null, recorded: string | null): WriteMethod | null => {
@@ -24,10 +23,15 @@ const methodOf = (major: number | null, recorded: string | null): WriteMethod | 
 };
 
 /**
-How the next upgrade and the next rollback write when no flag says otherwise.
-
-Helm 3 always patches client-side. Helm 4 with `--server-side=auto` takes the last revision's method for an upgrade, also a failed one's, and the target's for a rollback; only `ssa` means server-side (`getUpgradeServerSideValue`; seen on 4.3.1). Without a Helm at hand, a record that says `ssa` leaves the method open (null). An upgrade takes client-side claims over where the deployed revision was not applied server-side, a rollback always (`releasingUpgrade`, `performRollback` of 4.3.1).
-*/
+ * Predicts the apply method of the next upgrade and rollback with default flags.
+ *
+ * Helm 3 always applies client-side. With `--server-side=auto`, Helm 4 reuses the method of the latest revision (even a
+ * failed one) for an upgrade, and that of the target for a rollback. Only `ssa` means server-side
+ * (`getUpgradeServerSideValue`, verified on 4.3.1). If no Helm binary was found, `ssa` yields null.
+ *
+ * A rollback always migrates client-side field ownership. An upgrade does so only if the deployed revision was applied
+ * client-side (`performRollback` and `releasingUpgrade` in 4.3.1).
+ */
 export const plannedMethods = ({major, last, deployed, target}: MethodFacts): {readonly upgrade: PlannedMethod; readonly rollback: PlannedMethod} => ({
 	upgrade: {method: methodOf(major, last), migrates: deployed !== 'ssa'},
 	rollback: {method: methodOf(major, target), migrates: true},

@@ -15,19 +15,19 @@ import type {Write, WriteContext, WriteMethod} from './types.ts';
 import {isSame} from './wanted.ts';
 import {wholeObject} from './whole-object.ts';
 
-/** What the two next writes do to a difference. */
+/** The predicted effect of the next upgrade and of a rollback on a difference. */
 export type NextWrites = {readonly upgrade: Outcome; readonly rollback: Outcome};
 
 type Judge = (change: RawChange) => Outcome;
 
 const outcome = (word: Outcome['outcome'], reason: string): Outcome => ({outcome: word, reason});
 
-/** Where the API serves a field: `stringData` stands in `data`. */
+/** Maps a Secret's `stringData` path to the `data` path under which the API server returns it. */
 export const servedPath = (path: FieldPath, document: JsonValue): FieldPath => path[0] === 'stringData' && isMapping(document) && document['kind'] === 'Secret'
 	? ['data', ...path.slice(1)]
 	: path;
 
-/** Why the server refuses the object that a write would leave; null where nothing speaks against it. Only kinds that the API itself defines have rules that are known here. */
+/** Returns why the API server would reject the resulting resource, or null. Only built-in kinds are checked. */
 export const refusalOf = (method: WriteMethod, write: Write, context: WriteContext): string | null => {
 	if (!context.typed) {
 		return null;
@@ -48,7 +48,7 @@ const judgeBy = (method: WriteMethod, write: Write, context: WriteContext): Judg
 		return () => whole;
 	}
 
-	// Without entries nobody can tell who holds what, and a conflict may stand behind every field
+	// Without managedFields, ownership is unknown and any field could conflict.
 	const isBlind = method === 'ssa' && context.entries.length === 0;
 	const conflicts = method === 'ssa' && !write.forced ? conflictsOf(write, context) : [];
 	const conflictReason = createConflictReason(conflicts, context.live);
@@ -67,7 +67,7 @@ const judgeBy = (method: WriteMethod, write: Write, context: WriteContext): Judg
 
 		const {after, reason} = settle(path);
 		if (isBlind && (!write.forced || after === null)) {
-			return outcome('unknown', 'The live object was read without managedFields, so who holds this field is not known.');
+			return outcome('unknown', 'The live resource has no managedFields, so the owner of this field is unknown.');
 		}
 
 		if (isSame(after, valueAt(context.live, path))) {
@@ -75,7 +75,7 @@ const judgeBy = (method: WriteMethod, write: Write, context: WriteContext): Judg
 		}
 
 		if (path.length === 0) {
-			return outcome('restored', write.revision === null ? 'The chart lists it, so Helm writes it.' : `Revision ${write.revision} lists it, so it is part of the release again.`);
+			return outcome('restored', write.revision === null ? 'The resource is in the chart, so Helm applies it.' : `Revision ${write.revision} includes the resource, so it becomes part of the release again.`);
 		}
 
 		const sealed = context.typed ? sealedChange(wanted, context.live, path, after) : null;
@@ -87,29 +87,30 @@ const bothMethods = (write: Write, context: WriteContext): Judge => {
 	const [server, client] = [judgeBy('ssa', write, context), judgeBy('csa', write, context)];
 	return change => {
 		const [one, other] = [server(change), client(change)];
-		return one.outcome === other.outcome ? one : outcome('unknown', `No Helm was found. By Helm 4: ${one.outcome}. By Helm 3: ${other.outcome}.`);
+		return one.outcome === other.outcome ? one : outcome('unknown', `No Helm binary was found, and the result depends on the version. Helm 4: ${one.outcome}. Helm 3: ${other.outcome}.`);
 	};
 };
 
 const judgeOf = (write: Write, context: WriteContext): Judge => write.method === null ? bothMethods(write, context) : judgeBy(write.method, write, context);
 
 /**
-Makes what tells, for each difference of one object, what the next upgrade with the same chart and the next rollback do to it: put it back, leave it, or fail at this object, each with the reason.
-
-The object is looked at as a whole once, when a first difference is asked about (most objects have none), since a refused object is refused with all its fields: under server-side apply one field that another writer holds with another value; under either method what the API does not take, such as a hand-made `maxUnavailable` that stays beside the stored `minAvailable`. Other objects of the release are written all the same (seen on 3.22.0 and 4.3.1).
-
-A missing object is a change with an empty path, and so is one that no manifest lists. The verdicts are proved by doing it in the cluster tests.
-*/
+ * Creates a function that predicts, for each difference in one resource, whether an upgrade with the same chart or a
+ * rollback would revert it, keep it or fail. A missing or unlisted resource is a change with an empty path.
+ *
+ * The resource is validated once, on first use, because a rejection affects all of its fields. The cause can be a
+ * server-side apply conflict or an invalid result, such as a manually added `maxUnavailable` next to the stored
+ * `minAvailable`. Helm still applies the release's other resources (verified on Helm 3.22.0 and 4.3.1).
+ */
 export const createNextWrites = (context: WriteContext): ((change: RawChange) => NextWrites) => {
 	let judges: {readonly upgrade: Judge; readonly rollback: Judge} | null = null;
 	return change => {
 		judges ??= {
 			upgrade: judgeOf({...context.upgrade, revision: null}, context),
-			rollback: context.rollback === null ? () => outcome('unknown', 'There is no revision to go back to.') : judgeOf(context.rollback, context),
+			rollback: context.rollback === null ? () => outcome('unknown', 'There is no revision to roll back to.') : judgeOf(context.rollback, context),
 		};
 		return {upgrade: judges.upgrade(change), rollback: judges.rollback(change)};
 	};
 };
 
-/** The same for a single difference. */
+/** Predicts the upgrade and rollback outcomes for a single difference. */
 export const nextWrites = (change: RawChange, context: WriteContext): NextWrites => createNextWrites(context)(change);

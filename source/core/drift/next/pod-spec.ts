@@ -3,7 +3,7 @@ import {valueAt} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-/** Where a kind keeps its pod's specification; null for a kind without one. */
+/** Returns null for kinds that have no Pod spec. */
 export const podSpecOf = (document: JsonValue): FieldPath | null => {
 	const kind = isMapping(document) ? document['kind'] : null;
 	switch (kind) {
@@ -30,7 +30,7 @@ export const podSpecOf = (document: JsonValue): FieldPath | null => {
 	}
 };
 
-/** The items of a list that are named by `name`, as paths. */
+/** Returns the path of each list item that has a `name`. */
 export const namedItems = (document: JsonValue, list: FieldPath): readonly FieldPath[] => {
 	const found = valueAt(document, list)?.value ?? null;
 	return (Array.isArray(found) ? found as readonly JsonValue[] : [])

@@ -16,13 +16,12 @@ const fixedOf = (wanted: JsonValue): FixedFields => {
 	return fixedFieldsOf(typeof kind === 'string' ? kind : '');
 };
 
-const sealed = (path: FieldPath): string => `The API lets nobody change ${printPath(path)} of an object that exists, and the live one has another value: only deleting the object helps.`;
+const sealed = (path: FieldPath): string => `${printPath(path)} is immutable and the live value differs. Delete and recreate the resource to change it.`;
 
 /**
-Why the API would refuse to change a field at all: it was set once and for good, which a live value can differ from only where somebody deleted the object and made it anew.
-
-Checked over the whole object, since the write is refused as one.
-*/
+ * Returns an error message if the apply would change any immutable field, which fails the whole resource. Such a field
+ * can drift only if the resource was deleted and recreated.
+ */
 export const immutableRefusal = (wanted: JsonValue, live: JsonValue): string | null => {
 	const found = fixedOf(wanted).plain.map(text => pathOf(text)).find(path => {
 		const [want, have] = [valueAt(wanted, path), valueAt(live, path)];
@@ -36,7 +35,10 @@ const isSealedData = (live: JsonValue, path: FieldPath): boolean => isMapping(li
 	&& typeof path[0] === 'string'
 	&& ['data', 'binaryData', 'stringData', 'immutable'].includes(path[0]);
 
-/** The same for one difference that a write would undo, with the fields whose values cannot be compared without their defaults, and the data of a ConfigMap or Secret that calls itself immutable. `after` is what the write wants there. */
+/**
+ * Returns an error message if reverting one difference to `after` would change an immutable field. Also covers fields
+ * that contain API defaults, and the data of immutable ConfigMaps and Secrets.
+ */
 export const sealedChange = (wanted: JsonValue, live: JsonValue, path: FieldPath, after: Found): string | null => {
 	const {plain, deep} = fixedOf(wanted);
 	const around = [...plain, ...deep].map(text => pathOf(text)).find(fixedPath => isWithin(path, fixedPath));
@@ -44,5 +46,5 @@ export const sealedChange = (wanted: JsonValue, live: JsonValue, path: FieldPath
 		return sealed(around);
 	}
 
-	return isSealedData(live, path) ? 'The live object says immutable: true, so the API lets nobody change its data: only deleting it helps.' : null;
+	return isSealedData(live, path) ? 'The live resource has immutable: true. Delete and recreate it to change its data.' : null;
 };

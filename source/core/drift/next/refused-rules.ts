@@ -23,10 +23,12 @@ const portStep = (port: JsonValue) => ({
 const portPath = (port: JsonValue): FieldPath => ['spec', 'ports', portStep(port)];
 
 /**
-A Service port that was given another number stays beside the stored one, since ports are told apart by number: two ports without names, or with one name, or on one port of the nodes, are refused.
-
-Seen on 3.22.0 and 4.3.1: `spec.ports[1].name: Duplicate value: "http"`, `spec.ports[0].name: Required value`.
-*/
+ * Service ports are merged by number, so a manually renumbered port remains next to the stored one. The API server
+ * rejects the result if a port is unnamed or if two ports share a name or a node port.
+ *
+ * Verified on Helm 3.22.0 and 4.3.1: `spec.ports[1].name: Duplicate value: "http"` and `spec.ports[0].name: Required
+ * value`.
+ */
 const servicePorts = (wanted: JsonValue, live: JsonValue, after: After): string | null => {
 	const mine = listAt(wanted, ['spec', 'ports']);
 	const strangers = listAt(live, ['spec', 'ports']).filter(port => valueAt(wanted, portPath(port)) === null && after(portPath(port)) !== null);
@@ -41,40 +43,44 @@ const servicePorts = (wanted: JsonValue, live: JsonValue, after: After): string 
 		number: stepInto(port, 'port')?.value ?? null,
 	}));
 	const clash = all.find(({name, node}, index) => name === null || all.some((other, position) => position < index && (other.name === name || (node !== null && node !== 0 && other.node === node))));
-	return clash === undefined ? null : `Helm would add its port beside the live port ${JSON.stringify(stepInto(strangers[0]!, 'port')?.value ?? null)}, which stays: the API refuses two ports without different names.`;
+	return clash === undefined ? null : `Helm would add its port and keep live port ${JSON.stringify(stepInto(strangers[0]!, 'port')?.value ?? null)}. The API server rejects ports without unique names and node ports.`;
 };
 
-/** A Deployment of type Recreate, or a StatefulSet of type OnDelete, takes no `rollingUpdate`. Seen on 4.3.1 with --force-conflicts: `may not be specified when strategy type is 'Recreate'`. */
+/**
+ * The Recreate and OnDelete strategies do not allow `rollingUpdate`. Verified on Helm 4.3.1 with --force-conflicts:
+ * `may not be specified when strategy type is 'Recreate'`.
+ */
 const strategy = (wanted: JsonValue, _live: JsonValue, after: After): string | null => {
 	const [field, type] = kindOf(wanted) === 'Deployment' ? ['strategy', 'Recreate'] : ['updateStrategy', 'OnDelete'];
 	const rolling = after(['spec', field, 'rollingUpdate']);
 	return after(['spec', field, 'type'])?.value === type && rolling !== null && rolling.value !== null
-		? `Helm would set the ${field} to ${type} and leave the live rollingUpdate, which the API refuses beside it.`
+		? `Helm would set ${field} to ${type} and keep the live rollingUpdate. The API server rejects this combination.`
 		: null;
 };
 
 const isZero = (found: Found): boolean => found?.value === 0 || found?.value === '0%' || found?.value === '0';
 
-/** A rolling update that may neither add nor take away a pod. */
+/** A rolling update must be able to either add or remove a pod. */
 const standstill = (_wanted: JsonValue, _live: JsonValue, after: After): string | null =>
 	isZero(after(['spec', 'strategy', 'rollingUpdate', 'maxSurge'])) && isZero(after(['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']))
-		? 'Afterwards maxSurge and maxUnavailable would both be zero, which the API refuses.'
+		? 'maxSurge and maxUnavailable would both be zero, which the API server rejects.'
 		: null;
 
 const autoscaler = (_wanted: JsonValue, _live: JsonValue, after: After): string | null => {
 	const [least, most] = [after(['spec', 'minReplicas'])?.value, after(['spec', 'maxReplicas'])?.value];
 	return typeof least === 'number' && typeof most === 'number' && least > most
-		? `Afterwards minReplicas would be ${least} and maxReplicas ${most}, which the API refuses.`
+		? `minReplicas (${least}) would exceed maxReplicas (${most}), which the API server rejects.`
 		: null;
 };
 
 const storage = ['spec', 'resources', 'requests', 'storage'];
 
 /**
-A claim never shrinks below what its volume has, and one that has no volume yet keeps its size.
-
-Seen on 1.37.2: `field can not be less than status.capacity`, and of an unbound claim `spec is immutable after creation except resources.requests … for bound claims`.
-*/
+ * A PersistentVolumeClaim cannot shrink below its volume's capacity, and cannot be resized until it is bound.
+ *
+ * Verified on Kubernetes 1.37.2: `field can not be less than status.capacity` and `spec is immutable after creation
+ * except resources.requests … for bound claims`.
+ */
 const claimSize = (_wanted: JsonValue, live: JsonValue, after: After): string | null => {
 	const [want, have] = [after(storage)?.value ?? null, valueAt(live, storage)?.value ?? null].map(size => quantityOf(size));
 	if (typeof want !== 'bigint' || typeof have !== 'bigint' || want === have) {
@@ -82,11 +88,11 @@ const claimSize = (_wanted: JsonValue, live: JsonValue, after: After): string | 
 	}
 
 	if (valueAt(live, ['status', 'phase'])?.value !== 'Bound') {
-		return 'Helm would change the size of a claim that is not bound, which the API lets nobody do.';
+		return 'Helm would resize an unbound PersistentVolumeClaim, which the API server rejects.';
 	}
 
 	const capacity = quantityOf(valueAt(live, ['status', 'capacity', 'storage'])?.value ?? null);
-	return typeof capacity === 'bigint' && want < capacity ? 'Helm would make the claim smaller than its volume, which the API refuses.' : null;
+	return typeof capacity === 'bigint' && want < capacity ? 'Helm would shrink the PersistentVolumeClaim below its capacity, which the API server rejects.' : null;
 };
 
 const rules: Readonly<Record<string, ReadonlyArray<(wanted: JsonValue, live: JsonValue, after: After) => string | null>>> = {
@@ -97,7 +103,7 @@ const rules: Readonly<Record<string, ReadonlyArray<(wanted: JsonValue, live: Jso
 	PersistentVolumeClaim: [claimSize],
 };
 
-/** Why the API would refuse what a write leaves of some kinds, by rules that look at several fields; null where none does. */
+/** Runs the kind's cross-field validations on the predicted result and returns the first error, or null. */
 export const ruleRefusal = (wanted: JsonValue, live: JsonValue, after: After): string | null => {
 	const kind = kindOf(wanted);
 	for (const rule of typeof kind === 'string' && Object.hasOwn(rules, kind) ? rules[kind]! : []) {

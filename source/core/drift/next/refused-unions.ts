@@ -4,7 +4,7 @@ import {printPath, type FieldPath} from '../path.ts';
 import type {JsonValue} from '../../record/types.ts';
 import {namedItems, podSpecOf} from './pod-spec.ts';
 
-/** Fields of which the API takes one alone. */
+/** Mutually exclusive fields and the path of their parent. */
 type Union = {readonly around: FieldPath; readonly members: readonly string[]};
 
 const handlers = ['exec', 'grpc', 'httpGet', 'sleep', 'tcpSocket'];
@@ -46,20 +46,25 @@ const unionsOf = (wanted: JsonValue, live: JsonValue): readonly Union[] => {
 const isSet = (found: Found): boolean => found !== null && found.value !== null && found.value !== '';
 
 /**
-Where a write would leave two fields of which the API takes one alone: Helm adds its own beside the one that somebody put in its place, which it does not remove.
-
-`after` tells what stands at a field after the write. Seen on 3.22.0 and 4.3.1, client-side, server-side and forced: `minAvailable and maxUnavailable cannot be both set`, `may not specify more than 1 handler type`, ``may not be specified when `value` is not empty``, `may not specify more than 1 volume type`.
-*/
+ * Returns an error message if the apply would leave two mutually exclusive fields set. This happens when someone
+ * replaced one with another, because Helm restores its field without removing the replacement.
+ *
+ * Verified on Helm 3.22.0 and 4.3.1 with client-side, server-side and forced apply:
+ * - `minAvailable and maxUnavailable cannot be both set`
+ * - `may not specify more than 1 handler type`
+ * - ``may not be specified when `value` is not empty``
+ * - `may not specify more than 1 volume type`
+ */
 export const unionRefusal = (wanted: JsonValue, live: JsonValue, after: (path: FieldPath) => Found): string | null => {
 	for (const {around, members} of unionsOf(wanted, live)) {
-		// Only what the write adds can make two of one
+		// The live resource is valid, so only a field that the apply adds can cause a violation.
 		if (!members.some(member => isSet(valueAt(wanted, [...around, member])) && valueAt(live, [...around, member]) === null)) {
 			continue;
 		}
 
 		const left = members.filter(member => isSet(after([...around, member])));
 		if (left.length > 1) {
-			return `Helm would put its ${left.find(member => valueAt(wanted, [...around, member]) !== null) ?? left[0]} beside the live ${left.find(member => valueAt(wanted, [...around, member]) === null) ?? left[1]} of ${printPath(around)}, and the API takes one of them alone.`;
+			return `Helm would set ${left.find(member => valueAt(wanted, [...around, member]) !== null) ?? left[0]} and keep the live ${left.find(member => valueAt(wanted, [...around, member]) === null) ?? left[1]} in ${printPath(around)}, but they are mutually exclusive.`;
 		}
 	}
 

@@ -12,12 +12,12 @@ import {
 	wantedPart,
 } from './wanted.ts';
 
-/** What a server-side apply leaves: every field of the manifest is written, what only Helm holds and the manifest lacks is removed, the rest stays. */
+/** Server-side apply writes every manifest field, removes other fields that only Helm owns, and keeps the rest. */
 export const serverSide = (write: Write, context: WriteContext): Settle => {
 	const {entries, live} = context;
 	const wanted = asServed(write.desired);
 	const others = entries.filter(entry => !isOwn(entry, write, context));
-	/** Whether what is around a field is written as one piece, and the field with it. */
+	/** Whether the field's ancestor is replaced atomically. */
 	const isReplaced = (around: FieldPath, path: FieldPath): boolean => {
 		const value = valueAt(wanted, around)?.value ?? null;
 		const step = path[around.length];
@@ -33,7 +33,7 @@ export const serverSide = (write: Write, context: WriteContext): Settle => {
 
 		const other = others.find(entry => isHolder(entry, path));
 		if (want !== null) {
-			return {after: want, reason: write.forced && other !== undefined ? `With --force-conflicts, Helm takes the field from ${nameOf(other)}.` : 'No other writer holds this field, so Helm applies its own value.'};
+			return {after: want, reason: write.forced && other !== undefined ? `With --force-conflicts, Helm takes ownership of the field from ${nameOf(other)}.` : 'No other field manager owns this field, so Helm applies its value.'};
 		}
 
 		if (have === null) {
@@ -42,15 +42,15 @@ export const serverSide = (write: Write, context: WriteContext): Settle => {
 
 		const nulled = nulledPart(wanted, path);
 		if ((nulled !== null && isPiece(entries, nulled)) || isReplaced(wantedPart(wanted, path), path)) {
-			return {after: null, reason: 'Helm writes what is around this field as one piece, without it.'};
+			return {after: null, reason: 'Helm replaces the entire parent value, which removes this field.'};
 		}
 
 		if (other !== undefined) {
-			return {after: have, reason: `Held by ${nameOf(other)}, and Helm does not write it.`};
+			return {after: have, reason: `Owned by ${nameOf(other)}, and Helm does not set it.`};
 		}
 
 		return entries.some(entry => isHolder(entry, path))
-			? {after: null, reason: 'Helm put it there and no longer wants it, so the apply removes it.'}
-			: {after: have, reason: 'Helm neither holds nor writes it.'};
+			? {after: null, reason: 'Helm owns this field and it is no longer in the manifest, so Helm removes it.'}
+			: {after: have, reason: 'Helm neither owns nor sets this field.'};
 	};
 };

@@ -11,10 +11,13 @@ import {
 	wantedPart,
 } from './wanted.ts';
 
-/** What a client-side patch of a kind that Helm knows leaves, a three-way strategic merge: every field of the manifest is written, what the manifest before had and the new one lacks is removed, the rest stays. */
+/**
+ * Simulates the three-way strategic merge patch that Helm uses for built-in kinds. It writes every manifest field,
+ * removes fields dropped since the previous manifest, and keeps the rest.
+ */
 export const threeWay = (write: Write, {live}: WriteContext): Settle => {
 	const wanted = asServed(write.desired);
-	// An object that the original manifest lacks is compared with itself by an upgrade, with the live object by a rollback
+	// If the previous manifest lacks the resource, the base is the new manifest (upgrade) or the live state (rollback).
 	const original = write.previous === null ? (write.revision === null ? wanted : live) : asServed(write.previous);
 	return path => {
 		const want = wantedAt(wanted, path);
@@ -24,7 +27,7 @@ export const threeWay = (write: Write, {live}: WriteContext): Settle => {
 		}
 
 		if (want !== null) {
-			return {after: want, reason: 'Helm compares with the live object and writes its own value.'};
+			return {after: want, reason: 'Helm\'s three-way merge restores the manifest value.'};
 		}
 
 		if (have === null) {
@@ -32,21 +35,21 @@ export const threeWay = (write: Write, {live}: WriteContext): Settle => {
 		}
 
 		if (nulledPart(wanted, path) !== null) {
-			return {after: null, reason: 'The manifest says null here, so Helm removes it.'};
+			return {after: null, reason: 'The manifest sets this field to null, so Helm removes it.'};
 		}
 
 		const around = wantedPart(wanted, path);
 		const value = valueAt(wanted, around)?.value ?? null;
 		if ((!isMapping(value) && !isList(value)) || (isList(value) && typeof path[around.length] === 'number')) {
-			return {after: null, reason: 'Helm writes the list or value around it as a whole, without it.'};
+			return {after: null, reason: 'Helm replaces the enclosing list or value, which removes this field.'};
 		}
 
 		if (valueAt(original, path.slice(0, around.length + 1)) !== null) {
-			return {after: null, reason: 'The manifest before has it and the new one does not, so Helm removes it.'};
+			return {after: null, reason: 'The field is in the previous manifest but not the new one, so Helm removes it.'};
 		}
 
 		return keepsKeys(wanted, live, around)
-			? {after: null, reason: 'Helm writes what is around this field with its own keys alone.'}
-			: {after: have, reason: 'Helm does not write it, and a client-side patch leaves what others add.'};
+			? {after: null, reason: 'Helm patches the parent with retainKeys, which removes this field.'}
+			: {after: have, reason: 'Helm does not set this field, and client-side apply keeps fields added by others.'};
 	};
 };

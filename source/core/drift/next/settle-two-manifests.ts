@@ -5,7 +5,7 @@ import type {JsonValue} from '../../record/types.ts';
 import type {Settle, Write, WriteContext} from './types.ts';
 import {isSame, wantedAt} from './wanted.ts';
 
-/** Whether two manifests differ where a path leads; lists are compared whole, as a JSON merge patch sends them. */
+/** Whether two manifests differ at a path. Lists are compared whole, because a JSON merge patch replaces them. */
 const differAlong = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
 	let [one, other]: [Found, Found] = [{value: before}, {value: after}];
 	for (const step of path) {
@@ -19,10 +19,10 @@ const differAlong = (before: JsonValue, after: JsonValue, path: FieldPath): bool
 	return !isSame(one, other);
 };
 
-/** What a client-side patch of any other kind leaves: the difference between two manifests is sent, whatever is live. */
+/** For kinds that are not built in, Helm sends only the diff between two manifests and ignores the live state. */
 export const twoManifests = (write: Write, {live}: WriteContext): Settle => {
 	const original = write.previous ?? (write.revision === null ? write.desired : live);
 	return path => differAlong(original, write.desired, path)
-		? {after: wantedAt(write.desired, path), reason: 'The two manifests differ here, so Helm sends this field.'}
-		: {after: valueAt(live, path), reason: 'Helm does not know this kind: it sends only what differs between two manifests, and they agree here.'};
+		? {after: wantedAt(write.desired, path), reason: 'The old and new manifests differ here, so Helm patches this field.'}
+		: {after: valueAt(live, path), reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.'};
 };

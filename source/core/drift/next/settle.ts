@@ -8,11 +8,7 @@ import type {
 	WriteMethod,
 } from './types.ts';
 
-/**
-Tells what Helm's write leaves at each field of a live object, if the server accepts it. The method and the kind decide between the three ways that Helm has.
-
-Seen on 3.22.0 and 4.3.1 in the cluster tests.
-*/
+/** Selects the merge strategy that Helm uses for an apply method and kind (verified on Helm 3.22.0 and 4.3.1). */
 export const settler = (method: WriteMethod, write: Write, context: WriteContext): Settle => method === 'ssa'
 	? serverSide(write, context)
 	: (context.typed ? threeWay(write, context) : twoManifests(write, context));

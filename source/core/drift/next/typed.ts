@@ -1,6 +1,6 @@
 import {groupOf} from '../../manifest/address.ts';
 
-// Groups and versions of `k8s.io/client-go/kubernetes/scheme` 0.37, which 3.22.0 and 4.3.1 are built with.
+// From `k8s.io/client-go/kubernetes/scheme` 0.37, which Helm 3.22.0 and 4.3.1 are built with.
 const known: Readonly<Record<string, string>> = {
 	'': 'v1',
 	'admissionregistration.k8s.io': 'v1 v1alpha1 v1beta1',
@@ -29,10 +29,12 @@ const known: Readonly<Record<string, string>> = {
 };
 
 /**
-Whether Helm knows a kind as a Go type, so that a client-side patch of it is a three-way merge with the live object. Any other kind gets what differs between two manifests, and the live object is not looked at (`createPatch` of `pkg/kube/client.go`).
-
-Helm adds the definitions of custom resources to client-go's own kinds; their old version is patched like a custom resource. An APIService is none of them: a hand edit of it survived on 3.22.0 and on 4.3.1 client-side, one of a definition did not.
-*/
+ * Whether Helm has a Go type for a kind and therefore uses a three-way merge for client-side apply. Other kinds get a
+ * two-way patch that ignores the live state (`createPatch` in Helm's `pkg/kube/client.go`).
+ *
+ * This covers client-go's kinds and v1 CRDs, but not v1beta1 CRDs or APIServices. On Helm 3.22.0 and 4.3.1, a manual
+ * edit to an APIService survived a client-side apply, while an edit to a CRD was reverted.
+ */
 export const isTyped = (apiVersion: string, kind: string): boolean => {
 	const group = groupOf(apiVersion);
 	const version = apiVersion.slice(apiVersion.indexOf('/') + 1);

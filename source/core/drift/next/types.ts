@@ -3,42 +3,48 @@ import type {ManagedEntry} from '../fields/types.ts';
 import type {FieldPath} from '../path.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-/** How Helm writes: server-side apply, or a patch that it computes itself. */
+/** Server-side apply or client-side apply. */
 export type WriteMethod = 'ssa' | 'csa';
 
-/** A write of Helm that has not happened, as far as one object goes. */
+/** A future Helm apply of one resource. */
 export type PlannedWrite = {
-	/** Null where the Helm that will run is not known: the verdict then says only what holds for both. */
+	/** Null if the Helm version is unknown. An outcome is then predicted only if both methods agree. */
 	readonly method: WriteMethod | null;
-	/** `--force-conflicts`, which server-side apply alone has. */
+	/** Whether `--force-conflicts` is set. It affects only server-side apply. */
 	readonly forced: boolean;
-	/** Whether Helm first takes its client-side claims over into server-side ones: each rollback, and an upgrade over a deployed revision that was applied client-side. */
+	/**
+	 * Whether Helm first migrates its client-side field ownership to server-side. It does so on every rollback, and on
+	 * an upgrade from a revision that was applied client-side.
+	 */
 	readonly migrates: boolean;
-	/** The document that Helm takes as its original, without what it adds: of the newest deployed revision for an upgrade, of the last revision for a rollback. Null where that lists no such object. */
+	/**
+	 * The stored document that Helm uses as the merge base: from the newest deployed revision for an upgrade, or the
+	 * latest revision for a rollback. Null if that revision does not include the resource.
+	 */
 	readonly previous: JsonValue;
-	/** What it applies, with what it adds (label, annotations, namespace). Null where the target lists no such object. */
+	/** The document to apply, with ownership metadata and namespace. Null if the target does not include it. */
 	readonly desired: JsonValue;
 };
 
-/** What a verdict on an object's differences rests on. */
+/** The inputs for predicting how an upgrade or rollback affects one resource. */
 export type WriteContext = {
-	/** Whether Helm knows the kind as a Go type: `isTyped`. */
+	/** Whether Helm has a Go type for the kind. See `isInHelmScheme`. */
 	readonly typed: boolean;
 	readonly entries: readonly ManagedEntry[];
-	/** The manager that will write: `oursOf`. */
+	/** The field manager that will apply the release. See `findReleaseManager`. */
 	readonly ours: string | null;
 	readonly live: JsonValue;
 	/** The next upgrade with the same chart and values. */
 	readonly upgrade: PlannedWrite;
-	/** Null where there is no revision to go back to. */
+	/** Null if there is no revision to roll back to. */
 	readonly rollback: (PlannedWrite & {readonly revision: number}) | null;
 };
 
-/** What stands at a field after a write that the server accepts, and why. */
+/** A field's value after a successful apply, with an explanation. */
 export type Settled = {readonly after: Found; readonly reason: string};
 
-/** A write that goes to an upgrade's manifest (revision null) or back to a revision. */
+/** `revision` is the rollback target, or null for an upgrade. */
 export type Write = PlannedWrite & {readonly revision: number | null};
 
-/** Tells what a write leaves at any field of an object that exists. */
+/** Predicts the value of any field of an existing resource after an apply. */
 export type Settle = (path: FieldPath) => Settled;

@@ -15,34 +15,36 @@ const marks: readonly FieldPath[] = [
 const isMarked = (live: JsonValue, desired: JsonValue): boolean => marks.every(mark => valueAt(live, mark)?.value === valueAt(desired, mark)?.value);
 
 /**
-What a write does to an object where the object as a whole decides, whatever its fields; null where the fields decide.
-
-- Missing: it is made anew if the manifest lists it (both majors, both methods).
-- In the manifest before, and not in the one that is written: it is deleted, unless the live object says `helm.sh/resource-policy: keep`, exactly so, or any other object was refused.
-- In neither: Helm does not look at it.
-- New against the deployed revision, and without this release's marks: the upgrade is refused before it starts; a rollback takes such an object without asking.
-
-Seen on 3.22.0 and 4.3.1.
-*/
+ * Predicts outcomes that do not depend on individual fields, and returns null otherwise.
+ *
+ * - A missing resource is recreated if it is in the manifest.
+ * - A resource dropped from the manifest is deleted, unless the live resource has exactly `helm.sh/resource-policy:
+ * keep` or another resource fails to apply.
+ * - A resource in neither manifest is left alone.
+ * - An existing resource that is new to the manifest and lacks this release's ownership metadata blocks an upgrade. A
+ * rollback adopts it without checking.
+ *
+ * Verified on Helm 3.22.0 and 4.3.1.
+ */
 export const wholeObject = ({revision, previous, desired}: Write, {live}: WriteContext): Outcome | null => {
-	const lists = revision === null ? 'The chart lists' : `Revision ${revision} lists`;
+	const lists = revision === null ? 'The chart has' : `Revision ${revision} has`;
 	if (live === null) {
 		return desired === null
-			? {outcome: 'survives', reason: `${lists} no such object.`}
-			: {outcome: 'restored', reason: 'Helm finds no such object and creates it.'};
+			? {outcome: 'survives', reason: `${lists} no such resource.`}
+			: {outcome: 'restored', reason: 'The resource is missing, so Helm creates it.'};
 	}
 
 	if (desired === null) {
 		if (previous === null) {
-			return {outcome: 'survives', reason: 'No manifest that Helm compares lists this object, so Helm leaves it alone.'};
+			return {outcome: 'survives', reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.'};
 		}
 
 		return isKeptLive(live)
-			? {outcome: 'survives', reason: `${lists} no such object, and its annotation helm.sh/resource-policy: keep saves it from being deleted.`}
-			: {outcome: 'restored', reason: `${lists} no such object, so Helm deletes it once all else could be written.`};
+			? {outcome: 'survives', reason: `${lists} no such resource, but helm.sh/resource-policy: keep prevents its deletion.`}
+			: {outcome: 'restored', reason: `${lists} no such resource, so Helm deletes it after applying the others.`};
 	}
 
 	return revision === null && previous === null && !isMarked(live, desired)
-		? {outcome: 'fails', reason: 'The deployed revision does not list this object and it does not carry the marks of this release: Helm refuses the upgrade before it starts.'}
+		? {outcome: 'fails', reason: 'The resource is not in the deployed revision and lacks this release\'s ownership metadata, so Helm rejects the upgrade before it starts.'}
 		: null;
 };

@@ -1,8 +1,8 @@
 /**
-Whether an image is pulled by the tag `latest`, written or by leaving the tag out. A digest is no tag: with one alone there is none.
-
-As `parsers.ParseImageName` of Kubernetes reads it: the tag stands after the last colon that no slash follows.
-*/
+ * Whether an image uses the `latest` tag, explicitly or by default. A digest-only reference has no tag.
+ *
+ * As in Kubernetes' `parsers.ParseImageName`, the tag follows the last colon that has no slash after it.
+ */
 export const isLatest = (image: string): boolean => {
 	const [name = '', digest] = image.split('@');
 	const tag = /:([^\/:]+)$/v.exec(name)?.[1];

@@ -38,7 +38,7 @@ const lastKey = ({path}: Around): string => {
 	return typeof last === 'string' ? last : '';
 };
 
-/** The surroundings of the mapping that an entry is in. */
+/** Returns the context of the map that contains the current entry. */
 const aroundMapping = ({path, context}: Around): Around => {
 	const above = path.slice(0, -2);
 	return {
@@ -49,7 +49,7 @@ const aroundMapping = ({path, context}: Around): Around => {
 	};
 };
 
-/** A mapping may hold less than the default: an older server does not know all of it. */
+/** A subset is enough, because an older API server may not set every default. */
 const isWithin = (value: JsonValue, whole: JsonValue, isSame: typeof sameValue): boolean => isMapping(value) && isMapping(whole)
 	? Object.entries(value).every(([name, inner]) => inner === null || (Object.hasOwn(whole, name) && isWithin(inner, whole[name]!, isSame)))
 	: isSame(value, whole);
@@ -57,10 +57,11 @@ const isWithin = (value: JsonValue, whole: JsonValue, isSame: typeof sameValue):
 const holdsQuantities = ({value}: FieldShape): boolean => value.form === 'quantity' || (value.form === 'map' && value.of.form === 'quantity');
 
 /**
-Whether a live value is what the API server fills in at this place, or holds nothing but such values.
-
-A value behind a pointer counts only where the whole of it is filled in: a probe made of defaults is still a probe.
-*/
+ * Whether a live value is the API server's default for this field, or consists only of defaults.
+ *
+ * A pointer field matches only if the field itself is defaulted: a probe with default settings was still added by
+ * someone.
+ */
 export const isDefault = (place: Place, value: JsonValue, around: Around): boolean => {
 	const filled = place.part === 'entry'
 		? at(mappingOf(defaultOf(place, aroundMapping(around))), lastKey(around))

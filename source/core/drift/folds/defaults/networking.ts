@@ -3,7 +3,7 @@ import {isList} from '../../../record/json-kinds.ts';
 import {at, has, textOr} from './around.ts';
 import type {Around, Default, Defaults} from './types.ts';
 
-// By the live type: where that was changed, the change itself is what to report.
+// Uses the live Service type, so that a changed type is reported without the defaults that follow from it.
 const whereType = (types: readonly string[], value: JsonValue) => ({live}: Around): JsonValue | undefined => types.includes(textOr(live, 'type', 'ClusterIP')) ? value : undefined;
 
 const clusterAddresses: Default = ({live}) => has(live, 'clusterIP') ? [at(live, 'clusterIP')] : undefined;
@@ -13,7 +13,7 @@ const policyTypes: Default = ({stored}) => {
 	return isList(egress) && egress.length > 0 ? ['Ingress', 'Egress'] : ['Ingress'];
 };
 
-/** What Services, endpoints and the rules between them get: `pkg/apis/core/v1`, `networking/v1` and `discovery/v1`, `defaults.go`, of Kubernetes 1.37.2; seen there in live objects. */
+/** From `defaults.go` in `pkg/apis/core/v1`, `networking/v1` and `discovery/v1`. Verified on Kubernetes 1.37.2. */
 export const networkingDefaults: Defaults = {
 	'ServiceSpec.type': 'ClusterIP',
 	'ServiceSpec.sessionAffinity': 'None',

@@ -5,8 +5,9 @@ import {isLatest} from './image-tag.ts';
 import type {Around, Defaults} from './types.ts';
 
 /**
-By the stored image. The value sticks when the image changes, so a live one that nobody but Helm or the server wrote is what an earlier image gave.
-*/
+ * The default depends on the stored image tag but is not recomputed when the image changes. A live policy that only
+ * Helm or the API server wrote is therefore accepted as the default for an earlier image.
+ */
 const pullPolicy = (around: Around): JsonValue => {
 	const byImage = isLatest(textOr(around.stored, 'image', '')) ? 'Always' : 'IfNotPresent';
 	const live = at(around.live, 'imagePullPolicy');
@@ -21,13 +22,16 @@ const container: Defaults = {
 	imagePullPolicy: pullPolicy,
 	terminationMessagePath: '/dev/termination-log',
 	terminationMessagePolicy: 'File',
-	// Servers from 1.27 to 1.32 note that a resize needs no restart
+	// Kubernetes 1.27 to 1.32 default to resizing without a restart.
 	resizePolicy: onlyInPods([{resourceName: 'cpu', restartPolicy: 'NotRequired'}, {resourceName: 'memory', restartPolicy: 'NotRequired'}]),
 };
 
 const ofType = (type: string, fields: Defaults): Defaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
 
-/** What a Pod, and the template of one, gets: `SetDefaults_PodSpec`, `_Container`, `_Probe` and their like in `pkg/apis/core/v1/defaults.go` of Kubernetes 1.37.2; seen there in live objects. */
+/**
+ * Defaults for Pods and Pod templates, from `SetDefaults_PodSpec`, `SetDefaults_Container` and related functions in
+ * `pkg/apis/core/v1/defaults.go`. Verified on Kubernetes 1.37.2.
+ */
 export const podDefaults: Defaults = {
 	...ofType('Container', container),
 	...ofType('EphemeralContainer', container),
@@ -52,6 +56,6 @@ export const podDefaults: Defaults = {
 	'ObjectFieldSelector.apiVersion': 'v1',
 	'ResourceFieldSelector.divisor': '0',
 	'FileKeySelector.optional': false,
-	// A Pod, not a template of one, gets what it may use at most as what it asks for
+	// Requests default to the limits in Pods, but not in Pod templates.
 	'ResourceRequirements.requests': ({stored, context}) => context.group === '' && context.kind === 'Pod' && has(stored, 'limits') ? at(stored, 'limits') : undefined,
 };

@@ -2,7 +2,7 @@ import type {JsonValue} from '../../../record/types.ts';
 import {textOr} from './around.ts';
 import type {Around, Default, Defaults} from './types.ts';
 
-/** The older version of webhooks has milder defaults. */
+/** v1beta1 webhooks have more permissive defaults than v1. */
 const byVersion = (stable: JsonValue, beta: JsonValue | undefined) => ({context}: Around): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? beta : stable;
 
 const onlyBeta = (value: JsonValue) => ({context}: Around): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? value : undefined;
@@ -27,7 +27,10 @@ const exactCount: Default = ({stored}) => textOr(stored, 'allocationMode', 'Exac
 
 const listKind: Default = ({stored}) => `${textOr(stored, 'kind', '')}List`;
 
-/** What definitions, webhooks, roles and the rest get: `defaults.go` of `admissionregistration`, `apiextensions`, `apiregistration`, `rbac`, `flowcontrol`, `resource` and `scheduling` of Kubernetes 1.37.2. */
+/**
+ * From `defaults.go` in the `admissionregistration`, `apiextensions`, `apiregistration`, `rbac`, `flowcontrol`,
+ * `resource` and `scheduling` packages of Kubernetes 1.37.2.
+ */
 export const policyDefaults: Defaults = {
 	...ofType('ValidatingWebhook', webhook),
 	...ofType('MutatingWebhook', {...webhook, reinvocationPolicy: 'Never'}),

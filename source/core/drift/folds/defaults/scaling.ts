@@ -21,10 +21,9 @@ const noMetrics: JsonValue = [{type: 'Resource', resource: {name: 'cpu', target:
 
 const isContainer = ({stored}: Around): boolean => textOr(stored, 'type', '') === 'Container';
 
-/** Later mappings give way to earlier ones. */
 const firstOf = (...mappings: readonly JsonValue[]): JsonValue => Object.assign({}, ...mappings.filter(isMapping).toReversed()) as JsonValue;
 
-/** What autoscalers and limits get: `pkg/apis/autoscaling` and `SetDefaults_LimitRangeItem` of Kubernetes 1.37.2; seen there in live objects. */
+/** From `pkg/apis/autoscaling` and `SetDefaults_LimitRangeItem`. Verified on Kubernetes 1.37.2. */
 export const scalingDefaults: Defaults = {
 	'HorizontalPodAutoscalerSpec.minReplicas': 1,
 	'HorizontalPodAutoscalerSpec.metrics'({stored}) {

@@ -3,18 +3,18 @@ import type {JsonValue} from '../../../record/types.ts';
 import type {FoldContext} from '../../fold.ts';
 import type {FieldPath} from '../../path.ts';
 
-/** What stands around a field that only the live object has. */
+/** The inputs for computing the default of a live-only field. */
 export type Around = {
-	/** What holds the field in the stored object; empty where it has no such part. */
+	/** The field's parent in the stored resource, or an empty object if there is none. */
 	readonly stored: Mapping;
 	readonly live: Mapping;
-	/** Where the field is in the live object. */
+	/** The field's path in the live resource. */
 	readonly path: FieldPath;
 	readonly context: FoldContext;
 };
 
-/** What the API server fills in: always the same, or by what stands around it. Undefined where it fills in nothing. */
+/** A constant default, or a function that computes one and returns undefined if no default applies. */
 export type Default = JsonValue | ((around: Around) => JsonValue | undefined);
 
-/** Defaults by `GoType.field`. */
+/** Keyed by `GoType.field`. */
 export type Defaults = Readonly<Record<string, Default>>;

@@ -5,7 +5,7 @@ import type {Around, Defaults} from './types.ts';
 
 const fileMode = 0o644;
 
-/** A volume that names no source is an empty directory. */
+/** A volume without a source defaults to `emptyDir`. */
 const emptyDirectory = ({stored, live}: Around): JsonValue | undefined => {
 	const names = (holder: Around['stored']): readonly string[] => Object.keys(holder).filter(key => at(holder, key) !== null && key !== 'name');
 	return names(stored).length === 0 && names(live).every(key => key === 'emptyDir') ? {} : undefined;
@@ -20,7 +20,7 @@ const rados: Defaults = {
 	'RBDPersistentVolumeSource.keyring': '/etc/ceph/keyring',
 };
 
-/** What volumes get, in Pods and as objects, and claims and classes: `pkg/apis/core/v1` and `pkg/apis/storage/v1` of Kubernetes 1.37.2, `defaults.go` and the `+default` marks of the types. */
+/** From `defaults.go` and the `+default` markers in `pkg/apis/core/v1` and `storage/v1` of Kubernetes 1.37.2. */
 export const volumeDefaults: Defaults = {
 	...rados,
 	'Volume.emptyDir': emptyDirectory,

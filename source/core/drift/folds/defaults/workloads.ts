@@ -4,12 +4,11 @@ import type {Around, Defaults} from './types.ts';
 
 const rolling = 'RollingUpdate';
 
-/** What a rolling update gets, where the stored strategy is one. */
 const whereRolling = (value: JsonValue) => ({stored}: Around): JsonValue | undefined => textOr(stored, 'type', rolling) === rolling ? value : undefined;
 
 const jobCount = ({stored}: Around): JsonValue | undefined => has(stored, 'parallelism') ? undefined : 1;
 
-/** What workloads get beside their Pod templates: `pkg/apis/apps/v1`, `batch/v1` and `core/v1`, `defaults.go`, of Kubernetes 1.37.2; seen there in live objects. */
+/** From `defaults.go` in `pkg/apis/apps/v1`, `batch/v1` and `core/v1`. Verified on Kubernetes 1.37.2. */
 export const workloadDefaults: Defaults = {
 	'DeploymentSpec.replicas': 1,
 	'DeploymentSpec.progressDeadlineSeconds': 600,

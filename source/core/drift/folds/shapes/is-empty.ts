@@ -39,8 +39,9 @@ const isZero = (shape: ValueShape, value: JsonValue): boolean => {
 };
 
 /**
-Whether the API server cannot tell this value of a field from one that was left out: null, and for all that is not behind a pointer also `""`, `0`, `false`, `[]`, `{}`, and a mapping of nothing but such values.
-
-An empty selector behind a pointer selects everything, none at all selects nothing: those are told apart.
-*/
+ * Whether the API server treats a value like an omitted field. This is true for null and, in non-pointer fields, for Go
+ * zero values: `""`, `0`, `false`, `[]`, `{}` and structs that contain only those.
+ *
+ * Pointer fields keep the distinction: an empty selector matches everything, while an omitted one matches nothing.
+ */
 export const isLeftOut = (shape: FieldShape, value: JsonValue): boolean => value === null || (!shape.pointer && isZero(shape.value, value));

@@ -19,7 +19,7 @@ const kindsByGroup: Readonly<Record<string, string>> = {
 	'storage.k8s.io': 'CSIDriver CSIStorageCapacity StorageClass VolumeAttributesClass',
 };
 
-/** Kinds whose Go type shares its name with one that Pods hold. */
+/** Kinds whose Go type name collides with a type used in the Pod spec. */
 const renamed: Readonly<Record<string, string>> = {'resource.k8s.io/ResourceClaim': 'ResourceClaim@resource'};
 
 const rootTypes: ReadonlyMap<string, string> = new Map(Object.entries(kindsByGroup).flatMap(([group, kinds]) => kinds.split(' ').map(kind => {
@@ -27,8 +27,8 @@ const rootTypes: ReadonlyMap<string, string> = new Map(Object.entries(kindsByGro
 	return [key, renamed[key] ?? kind] as const;
 })));
 
-/** Whether an apiVersion is the one that the tables were made from: an older one may have fields of its own. */
+/** Whether the schema tables were generated from this API version. Older versions may have other fields. */
 export const isTabled = (apiVersion: string): boolean => apiVersion.replace(/^.*\//v, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
 
-/** The Go type of a kind in the tables beside this file, whichever its version; null for custom resources and for what charts do not hold. */
+/** Returns the Go type of a kind in any version, or null for custom resources and kinds that charts do not use. */
 export const rootTypeOf = (group: string, kind: string): string | null => rootTypes.get(`${group}/${kind}`) ?? null;

@@ -6,21 +6,20 @@ import type {FieldShape, Place, ValueShape} from './types.ts';
 
 let tables: ReadonlyMap<string, TypeShape> | null = null;
 
-/** Every Go type, read at the first question: half of all runs never ask. */
+/** Parses the schema tables on first use, because many commands never need them. */
 const shapes = (): ReadonlyMap<string, TypeShape> => {
 	tables ??= new Map([...readShapes(podFields), ...readShapes(otherFields)]);
 	return tables;
 };
 
-/** Whether a Go type has a field. */
 export const hasField = (type: string, name: string): boolean => shapes().get(type)?.has(name) ?? false;
 
-/** The shape of a field of a Go type; that of a pointer to a plain value where it has none of that name. */
+/** Unknown fields are treated as pointers to a scalar. */
 export const fieldShape = (type: string, name: string): FieldShape => shapes().get(type)?.get(name) ?? plainField;
 
 const given = (value: ValueShape): FieldShape => ({pointer: false, value});
 
-/** One step down from a place; null where nothing is known of what is below it: a plain value, or a value without a fixed shape. */
+/** Returns null below scalars and free-form values, whose children have no schema. */
 export const placeBelow = (place: Place, step: string): Place | null => {
 	const {value} = place.shape;
 	switch (value.form) {
@@ -42,16 +41,16 @@ export const placeBelow = (place: Place, step: string): Place | null => {
 	}
 };
 
-/** A custom resource has nothing in common with others but its metadata. */
+/** A placeholder Go type for custom resources, of which only `metadata` has a known schema. */
 const customRoot = 'CustomResource';
 
 const metadataOf = (type: string): Place => ({part: 'field', type, field: 'metadata', shape: {pointer: false, value: {form: 'struct', type: 'ObjectMeta'}}});
 
 /**
-Where a path leads in the Go types of a kind. `steps` are keys, with `[]` for any item of a list.
-
-Null for the object itself, for what has no fixed shape, and for all of a custom resource but its metadata.
-*/
+ * Looks up a path in the Go types of a kind. `[]` in the path stands for any list item.
+ *
+ * Returns null for the root, inside free-form values, and for custom resource fields outside `metadata`.
+ */
 export const placeOf = (group: string, kind: string, steps: readonly string[]): Place | null => {
 	const [first, ...rest] = steps;
 	const root = rootTypeOf(group, kind);

@@ -1,11 +1,9 @@
 import type {FieldShape, ValueShape} from './types.ts';
 
-/** The fields of one Go type by their names. */
 export type TypeShape = ReadonlyMap<string, FieldShape>;
 
 const scalar: ValueShape = {form: 'scalar'};
 
-/** A pointer to a plain value. */
 export const plainField: FieldShape = {pointer: true, value: scalar};
 
 const namePattern = /^[^*.:\[\{~]+/v;
@@ -43,10 +41,14 @@ const fieldOf = (token: string): readonly [string, FieldShape] => {
 };
 
 /**
-Reads a table of Go types: one a line, its name and its fields.
-
-A field is `name~` (a plain value), `name*` (the same behind a pointer, or a value of any form), `name.Type`, `name*Type`, `name[]Type` and `name{}Type` (a list, a mapping; of plain values where no type stands), or ends in `:quantity`, `:intOrString`, `:bytes`.
-*/
+ * Parses a table of Go types. Each line has a type name followed by its fields:
+ *
+ * - `name~`: a scalar
+ * - `name*`: a pointer to a scalar, or a free-form value
+ * - `name.Type`, `name*Type`: a struct, or a pointer to one
+ * - `name[]Type`, `name{}Type`: a list or map, of scalars if the type is omitted
+ * - a `:quantity`, `:intOrString` or `:bytes` suffix: a scalar with a special encoding
+ */
 export const readShapes = (table: string): ReadonlyMap<string, TypeShape> => new Map(table.trim().split('\n').map(line => {
 	const [type, ...fields] = line.split(' ');
 	return [type!, new Map(fields.map(fieldOf))] as const;

@@ -1,19 +1,18 @@
-/** What a field holds, as far as telling two writings of one value apart needs it. */
+/** A value's type, in just enough detail to decide whether two representations are equivalent. */
 export type ValueShape =
 	| {readonly form: 'scalar' | 'quantity' | 'intOrString' | 'bytes'}
 	| {readonly form: 'struct'; readonly type: string}
 	| {readonly form: 'list' | 'map'; readonly of: ValueShape};
 
-/** A field of a Go type. One behind a pointer knows whether it was given; any other one reads zero where it was left out. */
+/** A Go struct field. Only pointer fields distinguish an omitted value from the zero value. */
 export type FieldShape = {readonly pointer: boolean; readonly value: ValueShape};
 
-/** Where a path leads in the Go types of a kind. */
+/** The result of looking up a path in the Go types of a kind. */
 export type Place = {
-	/** `field` of a type, `entry` of a mapping, `item` of a list. */
+	/** Whether the path ends at a struct field, a map entry or a list item. */
 	readonly part: 'field' | 'entry' | 'item';
-	/** The Go type that has the field, or that has the mapping or list that this is a part of. */
+	/** The Go type that declares the field, or the enclosing map or list. */
 	readonly type: string;
-	/** The field of that type. */
 	readonly field: string;
 	readonly shape: FieldShape;
 };
