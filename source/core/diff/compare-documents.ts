@@ -5,7 +5,6 @@ import {compareValues, type DiffGround} from './compare-values.ts';
 import type {DocumentPair} from './pair-documents.ts';
 import type {DiffChange, DiffState, ObjectDiff, SideFault} from './types.ts';
 
-/** What lists of a document are told apart by. */
 export const groundOf = ({apiVersion, kind}: Pick<ManifestDocument, 'apiVersion' | 'kind'>): NonNullable<DiffGround> => ({group: groupOf(apiVersion ?? ''), kind: kind ?? ''});
 
 const faultsOf = (document: ManifestDocument | null, side: SideFault['side']): readonly SideFault[] => (document?.faults ?? []).map(fault => ({...fault, side}));
@@ -25,7 +24,7 @@ const diffOf = ({before, after}: DocumentPair, {state, why, changes}: Pick<Objec
 	};
 };
 
-/** The whole of an object that one side alone has; nothing where no value could be read from it. */
+/** Represents an added or removed resource as one change. An unparseable document produces no changes. */
 const wholeChange = (value: JsonValue, change: 'added' | 'removed'): readonly DiffChange[] => value === null
 	? []
 	: [{
@@ -43,22 +42,23 @@ const oneSided = (pair: DocumentPair): ObjectDiff | null => {
 
 	const state = pair.after === null ? 'removed' : 'added';
 	const {document: {value}} = (pair.after ?? pair.before)!;
-	return diffOf(pair, {state, why: value === null ? 'The document cannot be read, so its fields are not known.' : null, changes: wholeChange(value, state)});
+	return diffOf(pair, {state, why: value === null ? 'The document cannot be parsed, so its fields are unknown.' : null, changes: wholeChange(value, state)});
 };
 
 const textState = ({before, after}: DocumentPair): DiffState => before?.document.text.trim() === after?.document.text.trim() ? 'equal' : 'differs';
 
-/** A pair that was not compared field by field: by presence and text alone. */
+/** Compares two documents as plain text, for when a field-by-field comparison is not possible. */
 export const compareTexts = (pair: DocumentPair, why: string): ObjectDiff => {
 	const state = textState(pair);
 	return oneSided(pair) ?? diffOf(pair, {state, why: state === 'equal' ? null : why, changes: []});
 };
 
 /**
-Compares two documents of one object by their values, so that comments, white space and the order of keys are no difference.
-
-A document that cannot be read is compared by its text alone; one that is merely faulty by what could be read of it, its faults beside.
-*/
+ * Compares two revisions of a resource by value, ignoring comments, whitespace and key order.
+ *
+ * An unparseable document is compared as text. A partly valid one is compared as far as it could be parsed, and its
+ * errors are included in the result.
+ */
 export function compareDocuments(pair: DocumentPair): ObjectDiff {
 	const single = oneSided(pair);
 	if (single !== null) {
@@ -71,11 +71,11 @@ export function compareDocuments(pair: DocumentPair): ObjectDiff {
 	}
 
 	if (before.value === null || after.value === null) {
-		return compareTexts(pair, 'A document that cannot be read is compared by its text alone, and that differs.');
+		return compareTexts(pair, 'The document text differs, but it cannot be parsed to compare fields.');
 	}
 
 	const changes = [...compareValues(before.value, after.value, groundOf(after))];
 	return changes.length === 0 && before.faults.length + after.faults.length > 0
-		? compareTexts(pair, 'What can be read is the same and the text differs: the faulty part may have changed.')
+		? compareTexts(pair, 'The text differs but the parsed fields match, so the change may be in the invalid part.')
 		: diffOf(pair, {state: changes.length === 0 ? 'equal' : 'differs', why: null, changes});
 }

@@ -6,14 +6,14 @@ import type {Place} from '../redact/redacted-whole.ts';
 import {pairItems} from './pair-items.ts';
 import type {DiffChange} from './types.ts';
 
-/** The kind of object that two values are of, whose lists have merge keys; null for a release's values. */
+/** The group and kind used to look up merge keys, or null when comparing release values. */
 export type DiffGround = {readonly group: string; readonly kind: string} | null;
 
 type Spot = {readonly path: FieldPath; readonly shape: readonly string[]; readonly before: Place; readonly after: Place};
 
 const nothingProven: ProvenLists = new Map();
 
-/** One step down; a side without the part keeps a place that nobody asks for. */
+/** Moves to a child. If the child is missing on one side, that side's path is an unused placeholder. */
 const into = ({path, shape, before, after}: Spot, segment: Segment, [own, other]: readonly [string | number, string | number]): Spot => ({
 	path: [...path, segment],
 	shape: [...shape, typeof segment === 'string' ? segment : '[]'],
@@ -36,12 +36,11 @@ const added = ({path, after: other}: Spot, after: JsonValue): DiffChange => ({
 const isPlainSame = (before: JsonValue, after: JsonValue): boolean => before === after || (Number.isNaN(before) && Number.isNaN(after));
 
 /**
-What differs between two stored values, strictly: another type, a null in place of nothing, and another way to write a quantity are differences; the order of keys is none. The other way round it gives the same places, added for removed.
-
-Lists are compared as `pairItems` pairs them; where the items of a list with names stand in another order, the whole list is one change.
-
-@yields Differences.
-*/
+ * Yields the differences between two stored values. The comparison is strict and symmetric: types, explicit nulls and
+ * quantity formats matter, but key order does not.
+ *
+ * List items are paired by `pairItems`. Reordering a keyed list is reported as one change to the whole list.
+ */
 export function * compareValues(before: JsonValue, after: JsonValue, ground: DiffGround): Generator<DiffChange, void> {
 	const formOf = (shape: readonly string[]): ListForm => ground === null ? {by: 'position'} : listFormOf(ground.group, ground.kind, shape, nothingProven);
 

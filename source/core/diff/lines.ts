@@ -1,25 +1,23 @@
 import {structuredPatch} from 'diff';
 
-/** A line of a text diff with its mark; `@` stands for lines that are left out. */
+/** A line of a text diff. `@` marks a hunk header. */
 export type TextLine = {readonly mark: '-' | '+' | ' ' | '@'; readonly text: string};
 
-/** Lines that differ between two texts at most; more are no help to a reader and cost time that grows with their square. */
+/** Larger diffs are unreadable and take quadratic time to compute. */
 const most = 1000;
 
-/** Lines around a difference. */
 const context = 3;
 
 const marks = ['-', '+', ' '] as const;
 
 const marked = (line: string): TextLine => {
 	const mark = marks.find(one => line.startsWith(one));
-	return mark === undefined ? {mark: ' ', text: '(no line break at the end)'} : {mark, text: line.slice(1)};
+	return mark === undefined ? {mark: ' ', text: '(no trailing newline)'} : {mark, text: line.slice(1)};
 };
 
-/** Where the line begins that a place is in. */
 const lineStart = (text: string, place: number): number => place === 0 ? 0 : text.lastIndexOf('\n', place - 1) + 1;
 
-/** How many characters two texts have in common: at their beginning, and at their end behind that. */
+/** Returns the lengths of the common prefix and suffix, which never overlap. */
 const shared = (before: string, after: string): {readonly start: number; readonly end: number} => {
 	const longest = Math.min(before.length, after.length);
 	let start = 0;
@@ -44,7 +42,10 @@ const countLines = (text: string, end: number): number => {
 	return count;
 };
 
-/** The part in which two texts differ, with the lines around it, and how many lines stand before it: comparing line by line is slow, and a long text has most lines in common. */
+/**
+ * Trims common leading and trailing lines, apart from context, to speed up the diff of long texts. `skipped` is the
+ * number of leading lines removed.
+ */
 const differingPart = (before: string, after: string): {readonly before: string; readonly after: string; readonly skipped: number} => {
 	const {start, end} = shared(before, after);
 	let from = lineStart(before, start);
@@ -61,12 +62,12 @@ const differingPart = (before: string, after: string): {readonly before: string;
 	return {before: before.slice(from, before.length - rest), after: after.slice(from, after.length - rest), skipped: countLines(before, from)};
 };
 
-/** What differs between two texts line by line, with three lines around each difference; null where more than a thousand lines differ. */
+/** Returns a line diff with context, or null if more than `maxChangedLines` lines differ. */
 export const diffLines = (before: string, after: string): readonly TextLine[] | null => {
 	const {skipped, ...part} = differingPart(before, after);
 	const patch = structuredPatch('', '', part.before, part.after, undefined, undefined, {context, maxEditLength: most});
 	return patch?.hunks.flatMap(({oldStart, newStart, lines}) => [
-		{mark: '@', text: `line ${oldStart + skipped} before, ${newStart + skipped} after`} as const,
+		{mark: '@', text: `old line ${oldStart + skipped}, new line ${newStart + skipped}`} as const,
 		...lines.map(line => marked(line)),
 	]) ?? null;
 };

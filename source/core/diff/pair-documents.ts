@@ -2,20 +2,18 @@ import type {KindScope} from '../manifest/address.ts';
 import {documentAddress} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 
-/** A document of a revision at its place. */
 export type PlacedDocument = {
-	/** Null where it names no object, or leaves the name to the server. */
+	/** Null if the document has no resource name or uses `generateName`. */
 	readonly address: string | null;
 	readonly hook: boolean;
 	readonly document: ManifestDocument;
 };
 
-/** The same object in two revisions, or one that one of them alone has. */
+/** One resource in two revisions. A side is null if the resource was added or removed. */
 export type DocumentPair =
 	| {readonly before: PlacedDocument; readonly after: PlacedDocument | null}
 	| {readonly before: null; readonly after: PlacedDocument};
 
-/** The parts of a stored revision that hold objects, read. */
 export type ReadRevision = {
 	readonly manifest: readonly ManifestDocument[];
 	readonly hooks: readonly ManifestDocument[];
@@ -23,7 +21,7 @@ export type ReadRevision = {
 	readonly namespace: string;
 };
 
-/** The documents of a revision with their addresses, hooks behind the manifest. Documents of comments alone are left out: nothing is built of them. */
+/** Resolves the address of each manifest document, followed by each hook. Comment-only documents are skipped. */
 export const placeDocuments = ({manifest, hooks, namespace}: ReadRevision, served: readonly KindScope[]): readonly PlacedDocument[] => {
 	const placed = (documents: readonly ManifestDocument[], hook: boolean): readonly PlacedDocument[] => documents
 		.filter(({content}) => content !== 'empty')
@@ -33,14 +31,14 @@ export const placeDocuments = ({manifest, hooks, namespace}: ReadRevision, serve
 
 type NameOf = (placed: PlacedDocument) => string | null;
 
-/** What tells documents apart, the surest first. A hook is never the same as an object of the manifest: Helm makes and deletes them at other times. */
+/** Keys for pairing documents, most reliable first. Hooks have their own lifecycle and pair only with other hooks. */
 const names: readonly NameOf[] = [
 	({address, hook}) => address === null ? null : JSON.stringify([hook, address]),
 	({address, hook, document}) => address === null ? JSON.stringify([hook, document.text.trim()]) : null,
 	({address, hook, document: {kind, generateName, source}}) => address === null ? JSON.stringify([hook, kind, generateName, source]) : null,
 ];
 
-/** Those of one name in their order. */
+/** Documents that share a key are paired in order. */
 const pairByName = (before: readonly PlacedDocument[], after: readonly PlacedDocument[], nameOf: NameOf): ReadonlyArray<readonly [PlacedDocument, PlacedDocument]> => {
 	const groups = Map.groupBy(after, one => nameOf(one));
 	return [...Map.groupBy(before, one => nameOf(one))].flatMap(([name, own]) => {
@@ -50,10 +48,11 @@ const pairByName = (before: readonly PlacedDocument[], after: readonly PlacedDoc
 };
 
 /**
-Pairs the documents of two revisions by address (group, kind, namespace and name, as Helm does), those of one address in their order; documents without an address by their text, else by kind and template.
-
-The order is that of the second revision; what it does not have comes last.
-*/
+ * Pairs the documents of two revisions by group, kind, namespace and name, as Helm does. Unnamed documents are paired
+ * by text, then by kind and template.
+ *
+ * The result follows the order of the second revision, with removed documents last.
+ */
 export const pairDocuments = (before: readonly PlacedDocument[], after: readonly PlacedDocument[]): readonly DocumentPair[] => {
 	const partners = new Map<PlacedDocument, PlacedDocument>();
 	const taken = new Set<PlacedDocument>();

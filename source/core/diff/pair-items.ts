@@ -4,15 +4,15 @@ import type {ListForm} from '../drift/merge-keys.ts';
 import type {Segment} from '../drift/path.ts';
 import type {JsonValue} from '../record/types.ts';
 
-/** Two items of a list that are the same one, by their positions, or an item that one side alone has. */
+/** The indexes of a list item in both revisions. An index is null if the item was added or removed. */
 export type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: Segment};
 
-/** `moved`: the items that both sides have stand in another order. */
+/** `moved` is true if the items common to both sides were reordered. */
 export type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly moved: boolean};
 
 type List = readonly JsonValue[];
 
-/** Positions by name; null where an item has no name, or two have the same. */
+/** Returns null if any key is missing or duplicated. */
 const byName = (list: List, nameOf: (item: JsonValue) => Segment | null): ReadonlyMap<string, readonly [number, Segment]> | null => {
 	const names = new Map<string, readonly [number, Segment]>();
 	for (const [index, item] of list.entries()) {
@@ -39,7 +39,7 @@ const pairByName = (before: List, after: List, nameOf: (item: JsonValue) => Segm
 	return {pairs: [...kept, ...added], moved: order.some((index, at) => at > 0 && index < order[at - 1]!)};
 };
 
-/** How many items at the end are the same, behind those that are the same at the front. */
+/** Returns the length of the common suffix, excluding any overlap with the common prefix. */
 const sameEnd = (before: List, after: List, shorter: number): number => {
 	let head = 0;
 	while (head < shorter && sameValue(before[head]!, after[head]!)) {
@@ -54,7 +54,7 @@ const sameEnd = (before: List, after: List, shorter: number): number => {
 	return tail;
 };
 
-/** Where one side has more, what is the same at both ends stays paired, so that an item put in at the front is one difference. */
+/** Skips the common suffix if the lengths differ, so that inserting an item produces a single difference. */
 const pairByPosition = (before: List, after: List): ItemPairs => {
 	const shorter = Math.min(before.length, after.length);
 	const middle = shorter - (before.length === after.length ? 0 : sameEnd(before, after, shorter));
@@ -81,10 +81,9 @@ const named = (item: JsonValue): Segment | null => {
 };
 
 /**
-Pairs the items of two stored lists, the same way in both directions: by merge keys or by value where the kind has them, else by `name` where each item has one of its own, else by position.
-
-A name that stands more than once names nothing, so such a list is paired by position.
-*/
+ * Pairs list items by merge keys or value if the schema defines them, then by `name`, and finally by index. Lists with
+ * duplicate keys fall back to the index. The pairing is symmetric.
+ */
 export const pairItems = (before: List, after: List, form: ListForm): ItemPairs => {
 	const byForm = form.by === 'keys'
 		? pairByName(before, after, merged(form.keys))

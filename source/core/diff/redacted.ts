@@ -3,7 +3,6 @@ import {redactedWhole} from '../redact/redacted-whole.ts';
 import type {Redactor} from '../redact/redactor.ts';
 import type {DiffChange, ObjectDiff, ValuesDiff} from './types.ts';
 
-/** The two values of a change as they may be shown. */
 export type RedactedSides = {readonly before: JsonValue; readonly after: JsonValue};
 
 type Redacting = Pick<Redactor, 'json' | 'fingerprint'>;
@@ -13,8 +12,8 @@ const redactedBoth = (redactor: Redacting, wholes: {readonly before: JsonValue; 
 	return ({before, after, places}) => ({before: own(places.before, before), after: other(places.after, after)});
 };
 
-/** Gives the values of an object's changes redacted at their places. */
+/** Creates a function that redacts both values of a change in the context of the whole resource. */
 export const redactedObject = (redactor: Redacting, {before, after}: Pick<ObjectDiff, 'before' | 'after'>): (change: DiffChange) => RedactedSides => redactedBoth(redactor, {before: before?.value ?? null, after: after?.value ?? null}, []);
 
-/** The same for a release's values, as `show NAME values` redacts them. */
+/** Creates a function that redacts changes to release values in the same way as `show NAME values`. */
 export const redactedValues = (redactor: Redacting, values: Pick<ValuesDiff, 'before' | 'after' | 'computed'>): (change: DiffChange) => RedactedSides => redactedBoth(redactor, values, [values.computed ? 'values' : 'config']);

@@ -1,6 +1,6 @@
 import type {DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
-/** Counts what differs. `complete` is false where time ran out. */
+/** `complete` is false if the comparison timed out. */
 export const summarise = (objects: readonly ObjectDiff[], values: ValuesDiff, complete: boolean): DiffSummary => {
 	const having = (state: ObjectDiff['state']): number => objects.filter(object => object.state === state).length;
 	return {
@@ -16,10 +16,9 @@ export const summarise = (objects: readonly ObjectDiff[], values: ValuesDiff, co
 	};
 };
 
-/** Whether the two revisions came from different charts. */
 export const chartDiffers = ({chart: {before, after}}: Pick<RevisionDiff, 'chart'>): boolean => before.name !== after.name || before.version !== after.version || before.appVersion !== after.appVersion;
 
-/** Whether anything that was compared differs: chart, values, objects, hooks. */
+/** Whether the chart, values, resources or hooks differ. */
 export const anyDifference = (diff: RevisionDiff): boolean => {
 	const {summary, values} = diff;
 	return summary.equal < summary.objects || summary.values > 0 || values.why !== null || chartDiffers(diff);

@@ -5,7 +5,7 @@ import type {JsonValue} from '../record/types.ts';
 import {groundOf} from './compare-documents.ts';
 import type {DiffChange, ObjectDiff, Sum} from './types.ts';
 
-/** Takes a leaf's value where it is one that is summed up; else null. */
+/** Returns a leaf's value if it belongs in the summary, or null. */
 type Take = (leaf: Leaf) => string | number | null;
 
 type Taken = ReadonlyMap<string, {readonly path: FieldPath; readonly value: string | number}>;
@@ -58,8 +58,8 @@ function sum(objects: readonly ObjectDiff[], take: Take): readonly Sum[] {
 	return sums;
 }
 
-/** The images that differ, in objects of any kind, hooks included: what most upgrades are about. */
+/** Finds image changes in workloads, custom resources and hooks. */
 export const changedImages = (objects: readonly ObjectDiff[]): readonly Sum[] => sum(objects, image);
 
-/** The counts of replicas that differ, and the bounds that an autoscaler is given. */
+/** Finds changes to replica counts and autoscaler bounds. */
 export const changedReplicas = (objects: readonly ObjectDiff[]): readonly Sum[] => sum(objects, replicas);

@@ -8,25 +8,25 @@ import {redactedObject, redactedValues, type RedactedSides} from './redacted.ts'
 import {chartDiffers} from './summary.ts';
 import type {DiffChange, ObjectDiff, RevisionDiff, Sum} from './types.ts';
 
-/** What telling a diff needs: the redactor, which knows both revisions, and whether the time for comparing long texts is up. */
+/** Both revisions must be registered with the redactor. `isLate` returns true once the time limit has passed. */
 export type Telling = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
 
 const roles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
 
 const isText = (value: JsonValue): value is string => typeof value === 'string' && value.includes('\n');
 
-/** Two long texts line by line, as far as there is time and they are alike. */
+/** Formats a line diff, or only the line counts if the time limit has passed or too many lines differ. */
 const textLines = (name: string, before: string, after: string, isLate: () => boolean): readonly ToldLine[] => {
 	const head = told(`    ${name}:`, 'plain', true);
 	if (before === after) {
-		return [head, told('      differs only in what is hidden', 'quiet')];
+		return [head, told('      only redacted values differ', 'quiet')];
 	}
 
 	const late = isLate();
 	const lines = late ? null : diffLines(before, after);
 	const size = (text: string): number => text.trimEnd().split('\n').length;
 	return lines === null
-		? [head, told(`      ${late ? 'the time limit has passed' : 'too different to show line by line'}: ${counted(size(before), 'line')} before, ${counted(size(after), 'line')} after`, 'bad')]
+		? [head, told(`      ${late ? 'comparison timed out' : 'too many changes to show'}: ${counted(size(before), 'line')} before, ${counted(size(after), 'line')} after`, 'bad')]
 		: [head, ...lines.map(({mark, text}) => mark === '@' ? told(`      ${text}`, 'quiet') : told(`  ${mark}   ${text}`, roles[mark]))];
 };
 
@@ -50,14 +50,13 @@ const changeLines = ({path, change}: DiffChange, {before, after}: RedactedSides,
 	];
 };
 
-/** An object as a title names it; one without an address by its kind and template. */
+/** Unnamed resources are identified by kind, template and line. */
 const titleOf = ({address, source, hook, before, after}: ObjectDiff): string => {
 	const {kind, line: at} = (after ?? before)!;
-	const name = address ?? `${kind ?? 'document'} without a name${source === null ? '' : ` from ${source}`}, line ${at}`;
+	const name = address ?? `unnamed ${kind ?? 'document'}${source === null ? '' : ` from ${source}`}, line ${at}`;
 	return hook ? `${name} (hook)` : name;
 };
 
-/** Differences in lines. */
 function linesOf(changes: readonly DiffChange[], sidesOf: (change: DiffChange) => RedactedSides, telling: Telling): readonly ToldLine[] {
 	const lines: ToldLine[] = [];
 	for (const change of changes) {
@@ -73,19 +72,19 @@ function objectLines(object: ObjectDiff, telling: Telling): readonly ToldLine[] 
 	return [
 		told(`${titleOf(object)}  ${object.state}`, 'strong', object.changes.length === 0),
 		...object.why === null ? [] : [told(`  ${object.why}`, 'bad')],
-		...object.faults.map(({side, line: at, column, message}) => told(`  faulty ${side}, line ${at} column ${column}: ${message}`, 'bad')),
+		...object.faults.map(({side, line: at, column, message}) => told(`  parse error (${side}) at line ${at}, column ${column}: ${message}`, 'bad')),
 		...differing,
 	];
 }
 
-const tellChart = ({name, version, appVersion}: ChartIdentity): string => `${name ?? 'unknown'} ${version ?? 'of unknown version'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
+const tellChart = ({name, version, appVersion}: ChartIdentity): string => `${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
 
 const sumLines = (title: string, sums: readonly Sum[]): ReadonlyArray<readonly ToldLine[]> => sums.length === 0
 	? []
 	: [[
 		told(title, 'strong'),
 		...sums.flatMap(({address, path, before, after}) => [
-			told(`    ${address ?? 'object without a name'} ${printPath(path)}`),
+			told(`    ${address ?? 'unnamed resource'} ${printPath(path)}`),
 			...before === null ? [] : [told(`  - ${before}`, 'before')],
 			...after === null ? [] : [told(`  + ${after}`, 'after')],
 		]),
@@ -99,7 +98,7 @@ function valuesLines({values}: RevisionDiff, telling: Telling): ReadonlyArray<re
 	const sides = redactedValues(telling.redactor, values);
 	const differing = linesOf(values.changes, change => sides(change), telling);
 	return [[
-		told(values.computed ? 'Values, the chart\'s defaults included' : 'Values of the user', 'strong'),
+		told(values.computed ? 'Computed values' : 'User-supplied values', 'strong'),
 		...values.why === null ? [] : [told(`  ${values.why}`, 'bad')],
 		...differing,
 	]];
@@ -109,20 +108,20 @@ const chartLines = (diff: RevisionDiff): ReadonlyArray<readonly ToldLine[]> => c
 	? [[told('Chart', 'strong'), told(`  - ${tellChart(diff.chart.before)}`, 'before'), told(`  + ${tellChart(diff.chart.after)}`, 'after')]]
 	: [];
 
-/** How many objects and values differ: one line. */
 export const tellDiffSummary = ({objects, equal, differs, added, removed, changes, values, complete}: RevisionDiff['summary']): string => {
 	const states = Object.entries({differs, added, removed, equal}).filter(([, number]) => number > 0).map(([state, number]) => `${number} ${state === 'differs' && number > 1 ? 'differ' : state}`);
 	return [
-		`${counted(objects, 'object')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
+		`${counted(objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
 		...changes === 0 ? [] : [counted(changes, 'difference')],
 		...values === 0 ? [] : [`${counted(values, 'value')} changed`],
-		...complete ? [] : ['too much to compare within the time limit, so some objects are told by their text alone'],
+		...complete ? [] : ['time limit reached, so some resources were compared as text only'],
 	].join('; ');
 };
 
 /**
-What differs between two revisions, section by section: chart, images, counts of replicas and values first, then each object that is not equal with its fields before (`-`) and after (`+`). Long texts are told line by line.
-*/
+ * Formats a revision diff: the chart, images, replicas and values, followed by each changed resource with its old (`-`)
+ * and new (`+`) fields.
+ */
 export const tellDiff = (diff: RevisionDiff, telling: Telling): readonly ToldLine[] => separated([
 	...chartLines(diff),
 	...sumLines('Images', diff.images),

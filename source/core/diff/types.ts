@@ -4,35 +4,36 @@ import type {ManifestDocument, ManifestFault} from '../manifest/types.ts';
 import type {ChartIdentity, JsonValue} from '../record/types.ts';
 import type {Place} from '../redact/redacted-whole.ts';
 
-/** How a field of the later revision stands to the one of the earlier. */
 export type DiffWord = 'added' | 'removed' | 'changed';
 
-/** How an object of the later revision stands to the one of the earlier. */
 export type DiffState = 'added' | 'removed' | 'differs' | 'equal';
 
-/** A field that differs between two stored revisions. `change` tells a null from a field that is not there; the path is empty for a whole object. */
+/**
+ * A field that differs between two revisions. `change` distinguishes an explicit null from a missing field. An empty
+ * path means the whole resource.
+ */
 export type DiffChange = {
 	readonly path: FieldPath;
 	readonly change: DiffWord;
 	readonly before: JsonValue;
 	readonly after: JsonValue;
-	/** Where the values stand in their own whole, since a secret is known by what is around it; null on the side that has none. */
+	/**
+	 * The path of each value in its document, which redaction needs for context. Null on a side that lacks the field.
+	 */
 	readonly places: {readonly before: Place | null; readonly after: Place | null};
 };
 
-/** A fault of a document, and the revision that has it. */
 export type SideFault = ManifestFault & {readonly side: 'before' | 'after'};
 
-/** One object of two revisions, or of one of them. */
 export type ObjectDiff = {
-	/** `Deployment.apps/NAMESPACE/NAME`; null where the document names no object, or leaves the name to the server. */
+	/** `Deployment.apps/NAMESPACE/NAME`, or null if the document has no name or uses `generateName`. */
 	readonly address: string | null;
-	/** Whether it is a hook of the record and no part of the manifest. */
+	/** Whether the resource is a Helm hook. */
 	readonly hook: boolean;
-	/** The template that made it; null where no comment says so. */
+	/** The template path from the `# Source:` comment, if present. */
 	readonly source: string | null;
 	readonly state: DiffState;
-	/** What the fields do not say, in one sentence; else null. */
+	/** Explains why the fields could not be fully compared. Null if they were. */
 	readonly why: string | null;
 	readonly changes: readonly DiffChange[];
 	readonly faults: readonly SideFault[];
@@ -40,18 +41,17 @@ export type ObjectDiff = {
 	readonly after: ManifestDocument | null;
 };
 
-/** The values of two revisions. */
 export type ValuesDiff = {
-	/** With the chart's defaults, as Helm computes them; else the user's alone. */
+	/** True if chart defaults are included, false for user-supplied values only. */
 	readonly computed: boolean;
 	readonly before: JsonValue;
 	readonly after: JsonValue;
 	readonly changes: readonly DiffChange[];
-	/** Why they were not compared key by key; null where they were. */
+	/** Explains why the values were not compared key by key. Null if they were. */
 	readonly why: string | null;
 };
 
-/** An image or a count of replicas that changed; null on the side that has none. */
+/** A changed image or replica count. The value is null on a side that lacks the field. */
 export type Sum = {
 	readonly address: string | null;
 	readonly path: FieldPath;
@@ -59,34 +59,32 @@ export type Sum = {
 	readonly after: string | number | null;
 };
 
-/** Counts over all objects, and over the values. */
 export type DiffSummary = {
 	readonly objects: number;
 	readonly equal: number;
 	readonly differs: number;
 	readonly added: number;
 	readonly removed: number;
-	/** Fields of objects that differ; a whole object counts as one. */
+	/** The number of changed fields. An added or removed resource counts as one. */
 	readonly changes: number;
 	readonly values: number;
 	readonly faulty: number;
-	/** False where the time limit ended the comparison of fields. */
+	/** False if the field comparison timed out. */
 	readonly complete: boolean;
 };
 
-/** Two stored revisions of one release side by side. */
 export type RevisionDiff = {
-	/** Its revision is the later one that was asked for. */
+	/** Refers to the `after` revision. */
 	readonly release: ReleaseReference;
 	readonly before: number | null;
 	readonly after: number | null;
 	readonly chart: {readonly before: ChartIdentity; readonly after: ChartIdentity};
 	readonly values: ValuesDiff;
-	/** In the order of the second revision, hooks behind the manifest; what it has no more comes last. */
+	/** Ordered as in the second revision: manifest resources, then hooks, then removed resources. */
 	readonly objects: readonly ObjectDiff[];
 	readonly images: readonly Sum[];
 	readonly replicas: readonly Sum[];
-	/** Faults of the two records, which could be read all the same. */
+	/** Non-fatal decode errors in the two release records. */
 	readonly faults: ReadonlyArray<{readonly revision: number | null; readonly code: string; readonly message: string; readonly hint: string}>;
 	readonly summary: DiffSummary;
 };

@@ -1,21 +1,23 @@
 import type {JsonValue} from '../record/types.ts';
 import {printYaml} from './yaml.ts';
 
-/** What a line is about, for whoever gives it a colour. `before` and `after` are the two sides of a comparison. */
+/** The semantic style that determines a line's color. `before` and `after` are the two sides of a diff. */
 export type ToldRole = 'good' | 'attention' | 'bad' | 'quiet' | 'strong' | 'before' | 'after' | 'plain';
 
-/** A line of a comparison in words, of any length; values in it are redacted at their place, everything else is raw. `change` marks the first line of a difference. */
+/**
+ * An unwrapped line of output. Field values are already redacted, but the rest of the text is not sanitized. `change`
+ * marks the first line of a difference.
+ */
 export type ToldLine = {readonly text: string; readonly role: ToldRole; readonly change: boolean};
 
-/** Makes a line. */
 export const told = (text: string, role: ToldRole = 'plain', change = false): ToldLine => ({text, role, change});
 
-/** A redacted value of one side under its name; `-` is before, `+` is after. */
+/** A redacted value on the old (`-`) or new (`+`) side of a diff. */
 export type ToldSide = {readonly name: string; readonly value: JsonValue; readonly mark: '-' | '+'; readonly first: boolean};
 
 const roles = {'-': 'before', '+': 'after'} as const;
 
-/** Tells the value of one side: in one line, or as YAML below its name. Without a name it is a whole object. */
+/** Formats a value inline, or as a YAML block below its name. An empty name means a whole resource. */
 export const tellSide = ({name, value, mark, first}: ToldSide): readonly ToldLine[] => {
 	const [head = '', ...rest] = printYaml(value).trimEnd().split('\n');
 	const role = roles[mark];
@@ -29,5 +31,5 @@ export const tellSide = ({name, value, mark, first}: ToldSide): readonly ToldLin
 		: [told(`  ${mark} ${name}:`, role, first), ...[head, ...rest].map(text => told(`  ${mark}   ${text}`, role))];
 };
 
-/** Blocks of lines, with an empty line between. */
+/** Joins blocks of lines, with a blank line between them. */
 export const separated = (blocks: ReadonlyArray<readonly ToldLine[]>): readonly ToldLine[] => blocks.flatMap((block, index) => index === 0 ? block : [told(''), ...block]);

@@ -7,10 +7,10 @@ import {readDocuments, readHookDocuments} from '../read-documents.ts';
 import type {Sides} from './choose-sides.ts';
 
 /**
-Reads the documents of two revisions, hooks included, and pairs them.
-
-Which kinds have a namespace comes from discovery where a cluster answers, from the definitions in both manifests, else from Kubernetes' own kinds.
-*/
+ * Parses and pairs the documents of two revisions, including hooks.
+ *
+ * Whether a kind is namespaced is determined from API discovery, the CRDs in both manifests, or the built-in kinds.
+ */
 export const readSides = async ({cluster, place}: Pick<Session, 'cluster' | 'place'>, {before, after}: Sides, signal: AbortSignal): Promise<readonly DocumentPair[]> => {
 	const read = async (release: Release, manifest: readonly ManifestDocument[]): Promise<ReadRevision> => ({
 		manifest, hooks: await readHookDocuments(release.hooks, signal), namespace: release.namespace ?? place.namespace,

@@ -2,21 +2,20 @@ import {hasJobs, hasReplicaSets, isClaim, mayHavePods} from '../../core/health/k
 import type {ListQuery} from '../../ports/cluster.ts';
 import type {HealthTarget} from './target.ts';
 
-/** Which part of what is around objects a list gives. */
 export type Part = 'pods' | 'replicaSets' | 'jobs' | 'events' | 'classes';
 
-/** One list to be read, how people call it, and the right that it takes. */
+/** A list request with its display name (`title`) and the permission that it requires (`verb`). */
 export type NeighbourQuery = {readonly part: Part; readonly namespace: string | null; readonly title: string; readonly verb: string; readonly query: ListQuery};
 
 const kinds: Readonly<Record<Part, Pick<NeighbourQuery, 'title' | 'verb'> & Pick<ListQuery, 'apiVersion' | 'kind'>>> = {
 	pods: {title: 'pods', verb: 'list pods', apiVersion: 'v1', kind: 'Pod'},
-	replicaSets: {title: 'ReplicaSets, which join Deployments and pods,', verb: 'list replicasets.apps', apiVersion: 'apps/v1', kind: 'ReplicaSet'},
-	jobs: {title: 'Jobs, which join CronJobs and pods,', verb: 'list jobs.batch', apiVersion: 'batch/v1', kind: 'Job'},
+	replicaSets: {title: 'ReplicaSets (needed to find Deployment pods)', verb: 'list replicasets.apps', apiVersion: 'apps/v1', kind: 'ReplicaSet'},
+	jobs: {title: 'Jobs (needed to find CronJob pods)', verb: 'list jobs.batch', apiVersion: 'batch/v1', kind: 'Job'},
 	events: {title: 'warning events', verb: 'list events', apiVersion: 'v1', kind: 'Event'},
-	classes: {title: 'StorageClasses, for which claims wait', verb: 'list storageclasses.storage.k8s.io', apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass'},
+	classes: {title: 'StorageClasses (needed to check PersistentVolumeClaims)', verb: 'list storageclasses.storage.k8s.io', apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass'},
 };
 
-/** Events of one namespace that are read at most: a storm of them is not worth more. */
+/** Limits the cost of reading a namespace during an event storm. */
 export const mostEvents = 5000;
 
 const queryOf = (part: Part, namespace: string | null): NeighbourQuery => {
@@ -30,7 +29,7 @@ const queryOf = (part: Part, namespace: string | null): NeighbourQuery => {
 	};
 };
 
-/** The lists that the health of these objects needs: each kind of each namespace once, and none that decides nothing. `namespaceOf` says where an object really is. */
+/** Builds the list requests needed to check the health of these resources, at most one per kind and namespace. */
 export const neighbourQueries = (objects: readonly HealthTarget[], namespaceOf: (object: HealthTarget) => string | null): readonly NeighbourQuery[] => {
 	const byNamespace = Map.groupBy(objects, object => namespaceOf(object));
 	const queries: NeighbourQuery[] = objects.some(object => isClaim(object)) ? [queryOf('classes', null)] : [];

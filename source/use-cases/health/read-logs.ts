@@ -5,17 +5,16 @@ import type {Cluster} from '../../ports/cluster.ts';
 import type {Session} from '../../ports/session.ts';
 import {unreadBecause, type Unread} from '../unread.ts';
 
-/** Containers whose logs are read, and how much of the end of each. */
 const containers = 3;
 const lines = 20;
 const bytes = 16 * 1024;
 
-/** The lines of one object's log, the oldest first. */
+/** The end of a container's log, oldest line first. */
 export type ReadLog = {readonly address: string; readonly source: LogSource; readonly lines: readonly string[]};
 
 type Asked = {readonly source: LogSource; readonly result: Result<readonly string[] | null>};
 
-/** The node may have thrown the run before away; then the present one has to do. */
+/** Falls back to the current container if the node no longer has the previous container's log. */
 const read = async (cluster: Cluster, source: LogSource, signal: AbortSignal): Promise<Asked> => {
 	const result = await cluster.log({...source, lines, bytes}, signal);
 	const isGone = result.ok && (result.value === null || result.value.length === 0);
@@ -23,15 +22,15 @@ const read = async (cluster: Cluster, source: LogSource, signal: AbortSignal): P
 };
 
 const unreadOf = ({source: {container, namespace, pod}, result}: Asked): readonly Unread[] => {
-	const what = `the log of container ${container} in pod ${namespace}/${pod}`;
+	const what = `logs for container ${container} in pod ${namespace}/${pod}`;
 	if (!result.ok) {
 		return [unreadBecause(what, 'get pods/log', result.problem)];
 	}
 
-	return result.value === null ? [{what: `${what}: there is none`, verb: null}] : [];
+	return result.value === null ? [{what: `${what}: not available`, verb: null}] : [];
 };
 
-/** Reads the last lines of the containers that are worst off, three at most. The redactor learns them before anybody gets them. */
+/** Reads the log tails of the least healthy containers and registers them with the redactor before returning them. */
 export const readLogs = async ({cluster, redactor}: {readonly cluster: Cluster; readonly redactor: Session['redactor']}, candidates: readonly LogCandidate[], signal: AbortSignal): Promise<{readonly logs: readonly ReadLog[]; readonly unread: readonly Unread[]}> => {
 	const choices = chooseLogs(candidates, containers);
 	const answers = await Promise.all(choices.map(async ({address, source}) => ({address, ...await read(cluster, source, signal)})));

@@ -9,18 +9,17 @@ import {inParallel} from '../in-parallel.ts';
 import {unreadBecause, type Unread} from '../unread.ts';
 import {mostEvents, type NeighbourQuery, type Part} from './neighbour-queries.ts';
 
-/** Lists under way at the same time. */
 const atOnce = 4;
 
 type Listed = {readonly asked: NeighbourQuery; readonly result: Result<readonly JsonValue[]>};
 
-/** What was read around the objects, by namespace, and what was not. */
+/** The related resources by namespace, and the errors from reading them. */
 export type ReadNeighbours = {
 	readonly of: (namespace: string | null) => Neighbours;
 	readonly unread: readonly Unread[];
 };
 
-/** A folder may hold events in the newer of their two shapes. */
+/** Retries events as `events.k8s.io/v1`, because a folder may contain them in that format. */
 const list = async (cluster: Cluster, asked: NeighbourQuery, signal: AbortSignal): Promise<Listed> => {
 	const ask = async (apiVersion: string): Promise<Listed['result']> => cluster.list({...asked.query, apiVersion}, signal);
 	const result = await ask(asked.query.apiVersion);
@@ -33,16 +32,14 @@ const unreadOf = ({asked: {part, title, verb}, result}: Listed): readonly Unread
 		return [unreadBecause(title, verb, result.problem)];
 	}
 
-	return part === 'events' && result.value.length >= mostEvents ? [{what: `${title}: there are more than the ${mostEvents} that were read`, verb: null}] : [];
+	return part === 'events' && result.value.length >= mostEvents ? [{what: `${title}: only the first ${mostEvents} were read`, verb: null}] : [];
 };
 
 /**
-Reads what is around objects, some lists at the same time. What may not be read or does not answer is named and left out.
-
-Problem: `interrupted`.
-
-@yields Progress, with the number of lists.
-*/
+ * Runs the list requests concurrently. Failed requests are reported as read errors.
+ *
+ * Errors: `interrupted`.
+ */
 export async function * readNeighbours(cluster: Cluster, queries: readonly NeighbourQuery[], now: number, signal: AbortSignal): AsyncGenerator<Step<never>, Result<ReadNeighbours>, void> {
 	const reading = inParallel(queries, atOnce, async asked => list(cluster, asked, signal), () => signal.aborted);
 	for (;;) {

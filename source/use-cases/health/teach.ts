@@ -4,20 +4,22 @@ import {isApiObject, objectAt, textAt, type ApiObject} from '../../core/object/a
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Session} from '../../ports/session.ts';
 
-/** Without who wrote which field: the longest part of an object, in which no value stands. */
+/** `managedFields` is usually the largest part of a resource and contains no secrets. */
 const withoutWriters = (object: ApiObject): ApiObject => {
 	const {managedFields: _writers, ...metadata} = objectAt(object, 'metadata');
 	return {...object, metadata};
 };
 
-/** What pods of one template have in common: their owner; a pod without one has nothing in common. */
+/** Pods with the same owner share a template. A standalone pod is keyed by its name. */
 const templateOf = (pod: ApiObject): string => JSON.stringify(objectAt(pod, 'metadata')['ownerReferences'] ?? objectAt(pod, 'metadata')['name'] ?? null);
 
 /**
-Makes what hands the redactor that the health of an object is told from, before it leaves: the object, the pods in trouble behind it, the events. Their names stay readable.
-
-A condition, a container's last words and an event repeat what was configured, passwords included. Replicas are configured alike, so what one owner made them of is learned once.
-*/
+ * Creates a function that registers a resource, its unhealthy pods and its events with the redactor. Their names are
+ * exempt from redaction.
+ *
+ * Conditions, termination messages and events can echo configured values, including passwords. Replicas share a spec,
+ * so it is scanned only once per owner.
+ */
 export const createTeacher = (redactor: Session['redactor'], pods: readonly ApiObject[]): ((live: JsonValue, judged: JudgedObject) => void) => {
 	const byName = new Map(pods.map(pod => [textAt(objectAt(pod, 'metadata'), 'name') ?? '', pod]));
 	const taught = new Set<string>();
@@ -31,7 +33,7 @@ export const createTeacher = (redactor: Session['redactor'], pods: readonly ApiO
 
 	return (live, judged) => {
 		if (isApiObject(live)) {
-			// Whole, as whoever compared it has handed it over: what was learned costs nothing
+			// Pass the same object that the drift check registered, so the redactor does not scan it again.
 			redactor.learnJson(live);
 		}
 
