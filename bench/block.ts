@@ -1,8 +1,10 @@
 /**
-The longest main-thread block, during which a key press would wait, while a large release is opened, shown, compared with live objects and with the revision before, and rolled back: shapes of releases of about 1 MB, each read from a folder. `npm run bench block SHAPE` takes one shape, and `WHERE=10` also tells what turns of more than 10 ms did.
-
-CPU milliseconds of the longest turn of the event loop, garbage collection in it included; the wall time of a turn would be that of the machine's other processes too. The first run, in which nothing is compiled yet, and the least of all runs.
-*/
+ * Measures the longest main-thread block, which is how long a key press would wait, while a release of about 1 MB is
+ * opened, viewed, checked for drift, diffed and planned for rollback. `npm run bench block SHAPE` runs one release
+ * shape, and `WHERE=10` profiles blocks longer than 10 ms.
+ * Times are CPU milliseconds per event loop turn, including garbage collection, because wall time depends on other
+ * processes. Both the cold first run and the best run are reported.
+ */
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -16,7 +18,7 @@ const runs = Number(process.env['RUNS'] ?? 3);
 const worth = Number(process.env['WHERE'] ?? Infinity);
 const wanted = process.argv[2] ?? '';
 
-/** Runs each step of one visit and gives its turns. */
+/** Runs every step once and returns its event loop timings by step name. */
 const visit = async (folder: string): Promise<ReadonlyMap<string, Turns>> => {
 	const found = new Map<string, Turns>();
 	await stepsOf(await openFolder(folder), async (name, run) => {

@@ -1,4 +1,4 @@
-/** Decoding a record of the largest size that a cluster stores, beside Node's own gunzip and JSON parser, which check less. */
+/** Compares decoding a maximum-size release record with plain gunzip and JSON.parse, which validate less. */
 import {Buffer} from 'node:buffer';
 import {gunzipSync} from 'node:zlib';
 import process from 'node:process';
@@ -8,7 +8,7 @@ import type {StoredRecord} from '../source/core/object/stored-object.ts';
 
 const runs = 60;
 
-/** Text that packs about as well as manifests do; the same at every run. */
+/** Generates a deterministic manifest that compresses about as well as a real one. */
 const manifestOf = (documents: number): string => {
 	let state = 42;
 	const word = (): string => {
@@ -56,7 +56,7 @@ const releaseOf = (documents: number): string => {
 	});
 };
 
-/** The payload closest below the limit, found by halving. */
+/** Uses binary search to find a payload just below the size limit. */
 const largestPayload = (): string => {
 	let low = 100;
 	let high = 20_000;

@@ -1,8 +1,9 @@
 /**
-A release of 200 objects on a real cluster, one of them edited by hand: `drift` by both methods beside `helm get manifest | kubectl diff` and its server-side form.
-
-Whole processes, medians of several runs in turn: wall time, and CPU of the process and its children. What each of them calls different is counted too.
-*/
+ * Compares `drift` with `helm get manifest | kubectl diff`, client-side and server-side, on a real cluster. The release
+ * has 200 resources, one of them edited manually.
+ * Reports the median wall time and CPU time (including child processes) of interleaved runs, and how many resources
+ * each command reports as drifted.
+ */
 import {spawnSync} from 'node:child_process';
 import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import os from 'node:os';
@@ -17,16 +18,16 @@ const say = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };
 
-/** A chart of ConfigMaps, Services and Deployments without pods: what is compared is content, not readiness. */
+/** The Deployments have no replicas, because drift compares content and not readiness. */
 const documents = [
 	...Array.from({length: 120}, (_, index) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: config-${index}\ndata:\n${Array.from({length: 8}, (_value, key) => `  KEY_${key}: value-${index}-${key}\n`).join('')}`),
 	...Array.from({length: 40}, (_, index) => `apiVersion: v1\nkind: Service\nmetadata:\n  name: service-${index}\nspec:\n  selector:\n    app: app-${index}\n  ports:\n    - port: 80\n`),
 	...Array.from({length: 40}, (_, index) => `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: app-${index}\nspec:\n  replicas: 0\n  selector:\n    matchLabels:\n      app: app-${index}\n  template:\n    metadata:\n      labels:\n        app: app-${index}\n    spec:\n      containers:\n        - name: app\n          image: registry.example.test/app:1.0.${index}\n          resources:\n            limits:\n              cpu: 0.5\n              memory: 128Mi\n`),
 ];
 
-type Cost = {readonly wall: number; readonly cpu: number; readonly told: string};
+type Cost = {readonly wall: number; readonly cpu: number; readonly drifted: string};
 
-/** Seconds of one figure of the shell's `times`: `1m2.345s`. */
+/** Converts a duration from the shell's `times`, such as `1m2.345s`, to seconds. */
 const seconds = (text: string): number => {
 	const [minutes = '0', rest = '0'] = text.replace('s', '').split('m');
 	return (Number(minutes) * 60) + Number(rest);
@@ -57,14 +58,14 @@ const shell = (command: string): string => {
 	return stdout;
 };
 
-/** Runs a command line that may end as it likes, and tells its cost; `count` says how many objects it calls different. */
+/** Measures a command regardless of its exit code. `count` extracts the number of drifted resources from its output. */
 const costOf = (command: string, count: (output: string) => number): Cost => {
 	const began = performance.now();
 	const {stdout} = spawnSync('bash', ['-c', `${command} > out.txt 2> err.txt; times`], {env: environment, cwd: scratch, encoding: 'utf8'});
 	const wall = performance.now() - began;
 	const [, children = ''] = stdout.trim().split('\n');
 	const cpu = children.split(' ').reduce((sum, text) => sum + (seconds(text) * 1000), 0);
-	return {wall, cpu, told: String(count(shell(`cat ${scratch}/out.txt`)))};
+	return {wall, cpu, drifted: String(count(shell(`cat ${scratch}/out.txt`)))};
 };
 
 try {
@@ -89,7 +90,7 @@ try {
 		const costs = rounds.map(round => round[index]!);
 		const wall = median(costs.map(cost => cost.wall));
 		const cpu = median(costs.map(cost => cost.cpu));
-		process.stdout.write(`${name.padEnd(34)} ${wall.toFixed(0).padStart(6)} ms ${(wall / first!).toFixed(1).padStart(5)}×   CPU ${cpu.toFixed(0).padStart(6)} ms ${(cpu / firstCpu!).toFixed(1).padStart(5)}×   calls ${costs[0]!.told} different\n`);
+		process.stdout.write(`${name.padEnd(34)} ${wall.toFixed(0).padStart(6)} ms ${(wall / first!).toFixed(1).padStart(5)}×   CPU ${cpu.toFixed(0).padStart(6)} ms ${(cpu / firstCpu!).toFixed(1).padStart(5)}×   reports ${costs[0]!.drifted} drifted\n`);
 	}
 } finally {
 	await cluster.stop();

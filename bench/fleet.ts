@@ -1,8 +1,9 @@
 /**
-A fleet on a real cluster, releases × revisions: our list, history and manifest beside Helm's of both majors, and our first rows on screen beside k9s's.
-
-Whole processes: wall time, CPU, peak memory, bytes received; medians of several runs in turn. `npm run bench fleet RELEASES REVISIONS` (2000 and 10).
-*/
+ * Compares list, history and manifest with Helm 3 and 4, and time to first rows with k9s, on a real cluster with many
+ * releases.
+ * Reports the median wall time, CPU time, peak memory and bytes received per process. Usage: `npm run bench fleet
+ * RELEASES REVISIONS` (defaults: 2000 and 10).
+ */
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -46,7 +47,7 @@ try {
 	const one = [name, `--namespace=${namespace}`];
 	const bare: Command = {file: process.execPath, arguments: [path.join(import.meta.dirname, 'fleet', 'bare-list.js')]};
 
-	/** Runs all in turn, so that a busy moment of the machine hits each; the first round warms up. */
+	/** Interleaves the runs so that load spikes affect all programs equally. The first round is a warm-up. */
 	const compare = async (peers: Readonly<Record<string, () => Promise<Cost>>>): Promise<ReadonlyMap<string, Cost>> => {
 		const costs = new Map<string, Cost[]>(Object.keys(peers).map(peer => [peer, []]));
 		for (let run = 0; run <= runs; run++) {
@@ -69,14 +70,14 @@ try {
 		'helm list -A (4)': process_({file: programs.helm4, arguments: ['list', '-A', '--max=0']}),
 		'bare Node program': process_(bare),
 	});
-	table(`the list of ${releases} releases × ${revisions} revisions`, list);
+	table(`list of ${releases} releases × ${revisions} revisions`, list);
 	const history = await compare({
 		'helm-triage history': process_(ours('history', ...one)),
 		'helm history (3)': process_({file: programs.helm3, arguments: ['history', ...one]}),
 		'helm history (4)': process_({file: programs.helm4, arguments: ['history', ...one]}),
 	});
-	table('one history', history);
-	table('one manifest', await compare({
+	table('history of one release', history);
+	table('manifest of one release', await compare({
 		'helm-triage show manifest': process_(ours('show', name, 'manifest', '--redacted', `--namespace=${namespace}`)),
 		'helm get manifest (3)': process_({file: programs.helm3, arguments: ['get', 'manifest', ...one]}),
 		'helm get manifest (4)': process_({file: programs.helm4, arguments: ['get', 'manifest', ...one]}),
@@ -87,12 +88,12 @@ try {
 		'helm-triage': async () => firstRows(ours('-A'), /rel-\d/v, surroundings),
 		...(theirs !== undefined && {k9s: async () => firstRows({file: theirs, arguments: ['--all-namespaces', '--command=helm', `--kubeconfig=${kubeconfig}`]}, /rel-\d/v, surroundings)}),
 	});
-	table('first rows on the screen', rows);
+	table('time to first rows', rows);
 	if (theirs === undefined) {
-		say('k9s is not here: `npm run cluster -- --build k9s` builds it.');
+		say('k9s was not found. Build it with `npm run cluster -- --build k9s`.');
 	}
 
-	// A small fleet is read so fast that starting counts most.
+	// The targets do not apply to small fleets, where startup time dominates.
 	if (releases >= 2000 && revisions >= 10) {
 		judge({list, rows, k9s: rows.get('k9s') ?? null});
 	}

@@ -1,4 +1,7 @@
-/** What a key press costs in the terminal UI: from the bytes of the key to the last byte of the frame, with ten thousand releases in the list. CPU milliseconds of its thread; `npm run bench keys ROWS` takes another number of them. */
+/**
+ * Measures the main-thread CPU time from a key press to the end of the frame, with 10,000 releases in the list. `npm
+ * run bench keys ROWS` sets the number of releases.
+ */
 import {execFileSync} from 'node:child_process';
 import {rmSync} from 'node:fs';
 import path from 'node:path';
@@ -6,7 +9,7 @@ import process from 'node:process';
 import {build} from 'esbuild';
 import {bundleOptions} from '../scripts/bundle-options.ts';
 
-// Node runs TypeScript, but no TSX: the UI is bundled first, as it is delivered.
+// Node cannot run TSX, so the UI is bundled first with the production options.
 const folder = path.join('node_modules', '.cache', `keys-${process.pid}`);
 await build({
 	...bundleOptions,

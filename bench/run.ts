@@ -1,4 +1,4 @@
-/** `npm run bench`: every benchmark, one after the other; a name as argument picks one, and what follows goes to it. */
+/** `npm run bench [NAME [ARGS…]]` runs the named benchmark with the given arguments, or all benchmarks in sequence. */
 import {spawnSync} from 'node:child_process';
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,7 @@ const names = readdirSync(import.meta.dirname).filter(name => name.endsWith('.ts
 const [wanted, ...rest] = process.argv.slice(2);
 const chosen = wanted === undefined ? names : names.filter(name => name === wanted);
 if (chosen.length === 0) {
-	process.stderr.write(`There is no benchmark ${wanted ?? ''}; there are ${names.join(', ')}.\n`);
+	process.stderr.write(`Unknown benchmark "${wanted ?? ''}". Choose from: ${names.join(', ')}.\n`);
 	process.exitCode = 2;
 }
 

@@ -1,4 +1,4 @@
-/** How long the small commands take from the start of their process, beside a bare `node -e 0`: run after `npm run build`. */
+/** Compares the run time of short commands, including startup, with `node -e 0`. Run `npm run build` first. */
 import {spawnSync} from 'node:child_process';
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -41,13 +41,12 @@ data:
 `;
 };
 
-/** Milliseconds from starting a process to its end. */
 const timeOf = (argv: readonly string[]): number => {
 	const start = performance.now();
 	const {status} = spawnSync(process.execPath, argv, {stdio: 'ignore'});
 
 	if (status !== 0) {
-		throw new Error(`node ${argv.join(' ')} ended with ${status ?? 'a signal'}`);
+		throw new Error(`node ${argv.join(' ')} exited with ${status ?? 'a signal'}`);
 	}
 
 	return performance.now() - start;
@@ -68,7 +67,7 @@ try {
 		['help', [cli, 'help']],
 		['list --demo', [cli, 'list', '--demo']],
 	];
-	// One of each in turn, so that a busy moment of the machine hits all of them.
+	// Interleave the runs so that load spikes affect all commands equally.
 	const rounds = Array.from({length: runs}, () => cases.map(([, argv]) => timeOf(argv)));
 	const medians = cases.map((_, index) => median(rounds.map(times => times[index]!)));
 

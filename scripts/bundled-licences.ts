@@ -17,10 +17,13 @@ const folderOf = (input: string, name: string): string => `${input.slice(0, inpu
 const readLicence = async (folder: string): Promise<string> => {
 	const names = await readdir(folder);
 	const file = names.find(name => /^(?:licen[cs]e|copying)/iv.test(name));
-	return file === undefined ? 'The package has no file with its licence text.' : readFile(path.join(folder, file), 'utf8');
+	return file === undefined ? 'This package does not include a license file.' : readFile(path.join(folder, file), 'utf8');
 };
 
-/** The licence texts of all packages that a bundle holds: their licences ask that they travel with the code. Throws when a package says none at all. */
+/**
+ * Collects the license texts of all bundled packages, which must be distributed with the code. Throws if a package
+ * declares no license.
+ */
 export const bundledLicences = async (metafile: Metafile): Promise<string> => {
 	const folders = new Map<string, string>();
 	for (const input of Object.keys(metafile.inputs)) {
@@ -35,7 +38,7 @@ export const bundledLicences = async (metafile: Metafile): Promise<string> => {
 		const text = await readFile(path.join(folder, 'package.json'), 'utf8');
 		const {version, license} = JSON.parse(text) as {version: string; license?: string};
 		if (license === undefined) {
-			throw new Error(`${name} ${version} names no licence`);
+			throw new Error(`${name} ${version} does not declare a license.`);
 		}
 
 		const licence = await readLicence(folder);

@@ -1,4 +1,8 @@
-/** `npm run cluster`: starts the tests' cluster, says where it is, and ends it with this process (Ctrl-C). `--build` builds the programs that are missing and starts nothing; it ends with 4 where there is no Go to build them with. `--build k9s` builds that too, for the benchmarks. */
+/**
+ * `npm run cluster` starts the test cluster, prints its environment variables and runs until Ctrl-C. `--build` only
+ * builds missing binaries, and exits with code 4 if Go is not installed. `--build k9s` also builds k9s for the
+ * benchmarks.
+ */
 import process from 'node:process';
 import {NoGo} from '../test/cluster/harness/build-tool.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
@@ -12,7 +16,7 @@ const say = (line: string): void => {
 const start = async (programs: Programs): Promise<void> => {
 	const begun = performance.now();
 	const cluster = await startCluster(programs);
-	say(`started in ${((performance.now() - begun) / 1000).toFixed(1)} s; Ctrl-C ends it`);
+	say(`Cluster started in ${((performance.now() - begun) / 1000).toFixed(1)} s. Press Ctrl-C to stop it.`);
 	process.stdout.write(`export KUBECONFIG=${cluster.kubeconfigs.admin}\nexport HELM3=${programs.helm3}\nexport HELM4=${programs.helm4}\nexport KUBECTL=${programs.kubectl}\n`);
 
 	const {promise, resolve} = Promise.withResolvers<void>();

@@ -1,8 +1,9 @@
 /**
-Makes the demo's cluster, `fixtures/scenarios/demo/`, from recordings of real Helm on a real API server: each becomes a release with a name and ages of its own, and all of them one cluster. Records are in Secrets and ConfigMaps as dumps and backup tools write them; the objects that live beside them and `scenario.json` are there as well.
-
-Every run gives the same bytes. Usage: `node scripts/make-demo.ts [FOLDER]`; the folder is replaced.
-*/
+ * Generates the demo cluster in `fixtures/scenarios/demo/` from recordings of real Helm runs. Each recording becomes
+ * one release with its own name and timeline. The output contains release records in common dump and backup formats,
+ * live resources and `scenario.json`.
+ * The output is deterministic. Usage: `node scripts/make-demo.ts [FOLDER]`. The folder is replaced.
+ */
 import {mkdir, rm, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -21,7 +22,7 @@ const clusterUid = own.uid('kube-system');
 const adapted = await Promise.all(releases.map(async (release, index) => adaptRelease(release, index + 1)));
 const records: readonly ApiObject[] = [...adapted.flatMap(release => release.records), helm2Record(own.uid('old-metrics'))];
 
-/** As every cluster has it; its uid tells one cluster from another. */
+/** The UID of the kube-system namespace identifies the cluster. */
 const system: ApiObject = {
 	apiVersion: 'v1',
 	kind: 'Namespace',
@@ -34,12 +35,15 @@ const system: ApiObject = {
 	},
 };
 
-/** Each recording has its own namespace; the oldest of those that became one stands for them. */
+/**
+ * Releases that share a namespace each bring a copy of the Namespace. This key finds the duplicates so that only the
+ * oldest is kept.
+ */
 const addressOf = ({kind, metadata: {namespace = '', name}}: ApiObject): string => `${kind} ${namespace}/${name}`;
 const oldestFirst = [system, ...adapted.flatMap(({objects}) => objects)].toSorted((one, other) => one.metadata.creationTimestamp.localeCompare(other.metadata.creationTimestamp));
 const live = Map.groupBy(oldestFirst, addressOf).values().map(same => {
 	if (same.length > 1 && same[0]!.kind !== 'Namespace') {
-		throw new Error(`${addressOf(same[0]!)} is there ${same.length} times`);
+		throw new Error(`Duplicate resource: ${addressOf(same[0]!)} appears ${same.length} times.`);
 	}
 
 	return same[0]!;
@@ -64,10 +68,10 @@ const write = async (name: string, text: string): Promise<void> => {
 
 const recordsOf = (kind: string, namespace: string): readonly ApiObject[] => records.filter(record => record.kind === kind && record.metadata.namespace === namespace);
 
-/** Each namespace is written in another way, as dumps and backup tools do. */
+/** Varies the format by namespace to cover the common dump and backup tools. */
 const writeSecrets = async (namespace: string, secrets: readonly ApiObject[]): Promise<void> => {
 	if (namespace === 'legacy') {
-		// As Velero lays a backup out: one file an object.
+		// Velero's backup layout has one file per resource.
 		for (const secret of secrets) {
 			await write(`resources/secrets/namespaces/${namespace}/${secret.metadata.name}.json`, JSON.stringify(secret));
 		}
@@ -76,12 +80,12 @@ const writeSecrets = async (namespace: string, secrets: readonly ApiObject[]): P
 	}
 
 	const texts: Readonly<Record<string, () => readonly [string, string]>> = {
-		// As `kubectl get secrets -o json`.
+		// The format of `kubectl get secrets -o json`.
 		shop: () => ['json', `${JSON.stringify(list(secrets), null, 4)}\n`],
-		// As files that somebody glued together.
+		// Concatenated YAML files.
 		search: () => ['yaml', secrets.map(secret => `---\n${yaml(secret)}`).join('')],
 	};
-	// As `kubectl get secrets -o yaml`.
+	// The default is the format of `kubectl get secrets -o yaml`.
 	const [extension, text] = (texts[namespace] ?? (() => ['yaml', yaml(list(secrets))]))();
 	await write(`secrets/${namespace}.${extension}`, text);
 };
@@ -100,7 +104,7 @@ for (const namespace of namespaces) {
 	}
 }
 
-// As `kubectl get -o json` without its blanks: an object has a hundred lines of managed fields.
+// Use compact JSON, because managedFields alone would take about a hundred lines per resource.
 for (const [namespace, objects] of Map.groupBy(live, ({kind, metadata}) => kind === 'Namespace' ? metadata.name : metadata.namespace ?? 'cluster')) {
 	await write(`objects/${namespace}.json`, `${JSON.stringify(list(objects))}\n`);
 }

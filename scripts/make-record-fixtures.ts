@@ -1,4 +1,7 @@
-/** Writes the records of `fixtures/records/` that are ours: states and faults of which no public record with a licence was found. The same bytes come out at every run. */
+/**
+ * Generates the synthetic records in `fixtures/records/`. They cover states and corruptions for which no licensed
+ * public example was found. The output is deterministic.
+ */
 import {Buffer} from 'node:buffer';
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
@@ -54,7 +57,7 @@ const orders = JSON.stringify({
 const payloadOf = (json: string): string => {
 	const encoded = encodeRelease(json);
 	if (!encoded.ok) {
-		throw new RangeError(`A fixture of ${encoded.bytes} bytes`);
+		throw new RangeError(`The fixture is too large: ${encoded.bytes} bytes.`);
 	}
 
 	return encoded.payload;
@@ -96,7 +99,7 @@ const minimal = JSON.stringify({
 	manifest: 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: beacon\n',
 });
 
-/** Where a payload's bytes are made by hand: Go's gzip header, then a stored block whose length and complement disagree. */
+/** Go's gzip header followed by a stored block whose length does not match its complement. */
 const badDeflate = Buffer.from('1f8b08000000000002ff010500ffff0000', 'hex').toString('base64');
 
 const jsonFile = (value: unknown): string => `${JSON.stringify(value, null, '\t')}\n`;
@@ -107,7 +110,7 @@ const files: Readonly<Record<string, string>> = {
 	'orders-api.v9.pending-rollback.secret.yaml': revised(9, 'pending-rollback', {'info.description': 'Rollback to 7'}),
 	'orders-api.v10.uninstalled.secret.yaml': revised(10, 'uninstalled', {'info.description': 'Uninstallation complete', 'info.deleted': '2026-10-02T08:00:00Z'}),
 	'orders-api.v11.helm4.secret.yaml': revised(11, 'deployed', {apply_method: 'ssa'}),
-	// A list without kinds and types, and a body without hooks, templates or first deployment
+	// A list without kind or type fields, and a body without hooks, templates or first_deployed.
 	'beacon.v3.bare-list.json': jsonFile({
 		items: [{
 			metadata: {
@@ -127,7 +130,7 @@ const files: Readonly<Record<string, string>> = {
 		type: 'helm.sh/release.v1',
 		data: {release: inBase64(badDeflate)},
 	}),
-	// Cut inside of a group of base64, and no labels at all
+	// Truncated in the middle of a base64 group, with no labels.
 	'web.v1.cut.secretlist.json': jsonFile({
 		apiVersion: 'v1',
 		kind: 'SecretList',
@@ -137,7 +140,7 @@ const files: Readonly<Record<string, string>> = {
 			data: {release: inBase64(payloadOf(minimal).slice(0, 13))},
 		}],
 	}),
-	// Every layer unpacks, both base64 texts end in a line break, and the text inside is no JSON
+	// Every layer decodes and both base64 strings end in a newline, but the content is not JSON.
 	'plain-text.v1.not-json.secret.yaml': `apiVersion: v1
 data:
   release: ${inBase64(`${payloadOf('plain text\n')}\n`)}

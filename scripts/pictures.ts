@@ -1,11 +1,14 @@
-/** `npm run pictures`: draws the pictures of the readme into `media/` from the terminal UI itself, on the demo. A folder as argument draws them there. */
+/**
+ * `npm run pictures [FOLDER]` renders the readme's screenshots by running the terminal UI on the demo. The default
+ * folder is `media/`.
+ */
 import {execFileSync} from 'node:child_process';
 import {rm} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {build} from 'esbuild';
 
-// Node runs TypeScript, but no TSX: the walk is bundled first, with our own modules alone.
+// Node cannot run TSX, so the script is bundled first, without its dependencies.
 const bundle = path.join('node_modules', '.cache', `pictures-${process.pid}.mjs`);
 await build({
 	entryPoints: [path.join(import.meta.dirname, 'pictures', 'draw.ts')],

@@ -1,8 +1,7 @@
 /**
-Makes the parts of the readme that stand between markers from the product's own tables and from what the built program prints on the demo.
-
-`npm run readme` writes them; `npm run readme -- --check` fails when one differs, which the tests call.
-*/
+ * Generates the marked sections of the readme from the program's registries and its output on the demo.
+ * `npm run readme` writes them. `npm run readme -- --check`, which the tests run, fails if they are out of date.
+ */
 import {execFileSync} from 'node:child_process';
 import {readFileSync, writeFileSync} from 'node:fs';
 import process from 'node:process';
@@ -13,18 +12,18 @@ import {markdownTable as table, rowsMarkdown} from '../source/core/runbook/markd
 import {rows} from '../source/core/runbook/rows.ts';
 import {keyGroups, keyTable} from '../source/tui/keys/table.ts';
 
-/** The built program: `--cli PATH`, else the one of `npm run build`. */
+/** Defaults to the output of `npm run build`. Override it with `--cli PATH`. */
 const cli = process.argv.includes('--cli') ? process.argv[process.argv.indexOf('--cli') + 1]! : 'distribution/cli.js';
 
 const code = (text: string): string => `\`${text}\``;
 
-/** What a command prints on the demo: its clock starts at the recording, so that the text is the same each time. */
+/** The output is reproducible because the demo clock always starts at the same time. */
 const printed = (arguments_: readonly string[]): string => {
 	let text: string;
 	try {
 		text = execFileSync(process.execPath, [cli, ...arguments_], {encoding: 'utf8', env: {PATH: process.env['PATH']}, stdio: ['ignore', 'pipe', 'inherit']});
 	} catch (error) {
-		// A finding or a fault has an exit code of its own and prints its answer all the same.
+		// A command that finds a problem exits with a nonzero code but still prints its output.
 		text = (error as {stdout: string}).stdout;
 	}
 
@@ -36,8 +35,8 @@ const keyName = (name: string): string => code(name === ' ' ? 'space' : name);
 const commands = await loadCommands(registry);
 
 const parts: Readonly<Record<string, () => string>> = {
-	commands: () => table(['command', 'what it answers', 'output'], commands.map(({usage, summary, outputs}) => [usage.map(line => code(line)).join('<br>'), summary, outputs.map(output => code(output)).join(', ')])),
-	keys: () => table(['group', 'keys', 'what they do'], keyGroups.flatMap(group => Object.values(keyTable)
+	commands: () => table(['command', 'description', 'output'], commands.map(({usage, summary, outputs}) => [usage.map(line => code(line)).join('<br>'), summary, outputs.map(output => code(output)).join(', ')])),
+	keys: () => table(['group', 'keys', 'action'], keyGroups.flatMap(group => Object.values(keyTable)
 		.filter(key => key.group === group)
 		.map(({keys, label}) => [group, keys.map(key => keyName(key)).join(' '), label]))),
 	runbook: () => rowsMarkdown(rows, new Map()),
@@ -54,19 +53,19 @@ let after = before;
 for (const [name, make] of Object.entries(parts)) {
 	const pattern = new RegExp(`(<!-- ${name} -->\n)[\\s\\S]*?(<!-- end -->)`, 'v');
 	if (!pattern.test(after)) {
-		throw new Error(`readme.md has no part between <!-- ${name} --> and <!-- end -->`);
+		throw new Error(`readme.md has no section between <!-- ${name} --> and <!-- end -->.`);
 	}
 
 	const text = make();
 	after = after.replace(pattern, (_match, begin: string, end: string) => `${begin}${text}\n${end}`);
 }
 
-/** The demo's clock runs, and a slow machine is a second later: ages in seconds are not compared. */
+/** Ages in seconds are not compared, because the demo clock advances while a command runs. */
 const withoutSeconds = (text: string): string => text.replaceAll(/\b\d{1,4} ?s\b/gv, 'N s');
 
 if (process.argv.includes('--check')) {
 	if (withoutSeconds(after) !== withoutSeconds(before)) {
-		process.stderr.write('readme.md differs from what the product says: run `npm run readme`.\n');
+		process.stderr.write('readme.md is out of date. Run `npm run readme`.\n');
 		process.exitCode = 1;
 	}
 } else {

@@ -1,4 +1,7 @@
-/** `node scripts/record-defaults.ts`: installs the charts of `fixtures/defaults/charts` with each Helm and writes every object, as stored and as it lives, to `fixtures/defaults/CHART-helmN.jsonl`, a pair a line. */
+/**
+ * `node scripts/record-defaults.ts` installs the charts in `fixtures/defaults/charts` with each Helm version. It writes
+ * the desired and live state of each resource as one line of `fixtures/defaults/CHART-helmN.jsonl`.
+ */
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -16,7 +19,7 @@ const say = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };
 
-/** `Deployment.v1.apps/name`, so that kubectl reads the object in the manifest's own version. */
+/** Uses the form `Deployment.v1.apps` so that kubectl returns the same API version as the manifest. */
 const readLive = async (trial: Trial, {apiVersion, kind, namespace, name}: ManifestObject): Promise<unknown> => {
 	const [version, group] = apiVersion.split('/').toReversed();
 	const resource = group === undefined ? kind : `${kind}.${version}.${group}`;
@@ -24,14 +27,14 @@ const readLive = async (trial: Trial, {apiVersion, kind, namespace, name}: Manif
 	return withoutToken(JSON.parse(stdout) as LiveObject);
 };
 
-/** The token of an account is none of a fixture's business. */
+/** The fields needed to keep service account tokens out of fixtures. */
 type LiveObject = {readonly type?: string; readonly data?: Readonly<Record<string, string>>};
 
 const withoutToken = (live: LiveObject): unknown => live.type === 'kubernetes.io/service-account-token'
 	? {...live, data: Object.fromEntries(Object.keys(live.data ?? {}).map(key => [key, 'bmV1dHJhbA==']))}
 	: live;
 
-/** What controllers fill in a moment later: an autoscaler's replicas, a claim's volume. */
+/** Waits for the autoscaler to set the replica count and for the PVC to be bound. */
 const settle = async (trial: Trial, release: string): Promise<void> => {
 	const read = async (resource: string, field: string): Promise<string> => {
 		const {stdout} = await trial.kubectl(['get', resource, `${release}-${field.startsWith('.spec.r') ? 'scaled' : 'bound'}`, '-o', `jsonpath={${field}}`]);
@@ -39,7 +42,7 @@ const settle = async (trial: Trial, release: string): Promise<void> => {
 	};
 
 	await until('the autoscaler', async () => await read('deployment', '.spec.replicas') === '2');
-	await until('the binding', async () => await read('persistentvolumeclaim', '.status.phase') === 'Bound');
+	await until('the PVC to be bound', async () => await read('persistentvolumeclaim', '.status.phase') === 'Bound');
 };
 
 const record = async (trial: Trial, chart: string, major: Major): Promise<void> => {
@@ -59,7 +62,7 @@ const record = async (trial: Trial, chart: string, major: Major): Promise<void> 
 	const {text} = createStabiliser(Date.now(), {[trial.namespace]: 'shop'});
 	const file = `${chart}-helm${major}.jsonl`;
 	await writeFile(path.join(folder, file), lines.map(line => `${text(line)}\n`).join(''));
-	say(`${file}: ${lines.length} objects`);
+	say(`${file}: ${lines.length} resources`);
 };
 
 const programs = await ensureTools(say);

@@ -1,4 +1,7 @@
-/** `node scripts/record-health.ts`: makes workloads of every health on a real cluster and writes them, with their pods and events, to `fixtures/health/recorded.yaml`. */
+/**
+ * `node scripts/record-health.ts` creates workloads in every health state on a real cluster and writes them, with their
+ * pods and events, to `fixtures/health/recorded.yaml`.
+ */
 import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -68,7 +71,7 @@ const first = [
 	deployment('waits-for-claim', {claim: 'claim-used'}, {replicas: 1}),
 ];
 
-/** Changes that need what came first to have settled. */
+/** Applied once the initial rollouts are complete. */
 const second = [
 	deployment('rolling', {fate: 'crash'}),
 	statefulSet('stateful-by-hand', {fate: 'crash'}, {updateStrategy: {type: 'OnDelete'}}),
@@ -89,28 +92,28 @@ const holds = (trial: Trial, what: string, where: string, wanted: string) => asy
 
 const make = async (trial: Trial): Promise<void> => {
 	await apply(trial, ...first);
-	await until('the rollout that will be replaced', holds(trial, 'deployment/rolling', '.status.readyReplicas', '2'));
-	await until('the set that waits for deletion', holds(trial, 'statefulset/stateful-by-hand', '.status.readyReplicas', '2'));
+	await until('the initial rollout', holds(trial, 'deployment/rolling', '.status.readyReplicas', '2'));
+	await until('the OnDelete StatefulSet', holds(trial, 'statefulset/stateful-by-hand', '.status.readyReplicas', '2'));
 	await apply(trial, ...second);
 	await trial.kubectl(['create', 'job', 'nightly-by-hand', '--from=cronjob/nightly']);
-	await until('the deadline', holds(trial, 'deployment/overdue', '.status.conditions[*].reason', 'ProgressDeadlineExceeded'));
-	await until('the crash of the new revision', holds(trial, 'pods', '.items[*].status.containerStatuses[*].state.waiting.reason', 'CrashLoopBackOff'));
+	await until('the progress deadline', holds(trial, 'deployment/overdue', '.status.conditions[*].reason', 'ProgressDeadlineExceeded'));
+	await until('the new revision to crash', holds(trial, 'pods', '.items[*].status.containerStatuses[*].state.waiting.reason', 'CrashLoopBackOff'));
 	await until('the failed Job', holds(trial, 'job/job-failed', '.status.conditions[*].type', 'Failed'));
-	await until('the failed Job of the schedule', holds(trial, 'job/nightly-by-hand', '.status.conditions[*].type', 'Failed'));
+	await until('the Job from the CronJob to fail', holds(trial, 'job/nightly-by-hand', '.status.conditions[*].type', 'Failed'));
 	await until('the autoscaler', holds(trial, 'hpa/scaler', '.status.conditions[*].reason', 'FailedGetResourceMetric'));
-	await until('the claim without class', holds(trial, 'events', '.items[*].reason', 'ProvisioningFailed'));
-	await until('the pod that fits nowhere', holds(trial, 'events', '.items[*].reason', 'FailedScheduling'));
+	await until('the PVC with a missing StorageClass', holds(trial, 'events', '.items[*].reason', 'ProvisioningFailed'));
+	await until('the unschedulable pod', holds(trial, 'events', '.items[*].reason', 'FailedScheduling'));
 };
 
 const makeRefused = async (trial: Trial): Promise<void> => {
 	await apply(trial, object('v1', 'ResourceQuota', 'small', {spec: {hard: {pods: '1'}}}));
 	await until('the quota', holds(trial, 'resourcequota/small', '.status.hard', 'pods'));
 	await apply(trial, deployment('refused'), statefulSet('stateful-refused', {}, {podManagementPolicy: 'Parallel'}));
-	await until('the refusals', async () => {
+	await until('the FailedCreate events', async () => {
 		const refusals = await items(trial, 'events', '--field-selector=reason=FailedCreate');
 		return refusals.length >= 2;
 	});
-	await until('the condition', holds(trial, 'deployment/refused', '.status.conditions[*].type', 'ReplicaFailure'));
+	await until('the ReplicaFailure condition', holds(trial, 'deployment/refused', '.status.conditions[*].type', 'ReplicaFailure'));
 };
 
 const programs = await ensureTools(line => {
@@ -128,7 +131,7 @@ try {
 	];
 	await trial.kubectl(['patch', 'namespace', other.namespace, '--type=merge', '-p', '{"metadata":{"finalizers":["example.test/hold"]}}']);
 	await trial.kubectl(['delete', 'namespace', other.namespace, '--wait=false']);
-	await until('the namespace that goes', holds(trial, `namespace/${other.namespace}`, '.status.conditions[*].type', 'NamespaceFinalizersRemaining'));
+	await until('the terminating namespace', holds(trial, `namespace/${other.namespace}`, '.status.conditions[*].type', 'NamespaceFinalizersRemaining'));
 	found.push(...await items(trial, `namespace/${other.namespace}`));
 	await trial.kubectl(['patch', 'namespace', other.namespace, '--type=merge', '-p', '{"metadata":{"finalizers":null}}']);
 
@@ -140,7 +143,7 @@ try {
 		.toSorted((one, next) => Number(one.metadata.resourceVersion) - Number(next.metadata.resourceVersion))
 		.map(item => stringify(JSON.parse(stable.text(JSON.stringify(item))), {version: '1.1', lineWidth: 0, aliasDuplicateObjects: false}))
 		.join('---\n'));
-	process.stderr.write(`recorded ${found.length} objects\n`);
+	process.stderr.write(`Recorded ${found.length} resources.\n`);
 } finally {
 	await cluster.stop();
 }

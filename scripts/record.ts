@@ -1,4 +1,7 @@
-/** `npm run record NAME…`: produces incidents on a real cluster with each Helm that can, and writes them to `fixtures/scenarios/`. `--all` records every one but those whose recording would be megabytes. */
+/**
+ * `npm run record NAME…` reproduces incidents on a real cluster with each applicable Helm version and writes them to
+ * `fixtures/scenarios/`. `--all` records every incident except those that would take megabytes.
+ */
 import path from 'node:path';
 import process from 'node:process';
 import {startCluster} from '../test/cluster/harness/start.ts';
@@ -44,7 +47,7 @@ const record = async (incident: Incident, major: Major, programs: Programs, on: 
 const wanted = new Set(process.argv.slice(2));
 const chosen = incidents.filter(({name, bulky}) => (wanted.has('--all') && !bulky) || wanted.has(name));
 if (chosen.length === 0) {
-	say(`Name incidents to record, or --all:\n${incidents.map(({name, story}) => `  ${name}: ${story.join('; ')}`).join('\n')}`);
+	say(`Specify the incidents to record, or --all:\n${incidents.map(({name, story}) => `  ${name}: ${story.join('; ')}`).join('\n')}`);
 	process.exitCode = 2;
 } else {
 	const programs = await ensureTools(say);

@@ -10,10 +10,11 @@ export {${names.map(name => `leftOut as ${name}`).join(', ')}};
 const neverAsked = (name: string): string => `export class ${name} { isAuthProvider() { return false; } }`;
 
 /**
-What `dist/config.js` of the Kubernetes client imports and our use of `KubeConfig` never reaches, with what stands in its place.
-
-We fill it by `loadFromOptions` and ask it by `applyToHTTPSOptions` alone. The typed API and its transport (undici), its YAML reader, its HTTP proxies and its sign-ins besides files are not used; what would use them after all fails at once and says why.
-*/
+ * Stubs for the imports of the Kubernetes client's `dist/config.js` that we never use.
+ * We only call `loadFromOptions` and `applyToHTTPSOptions` on `KubeConfig`. That needs neither the typed API, undici,
+ * the YAML parser, HTTP proxies nor authenticators other than the file-based one. A stubbed function throws an
+ * explanatory error if it is called.
+ */
 const stubs: Readonly<Record<string, string>> = {
 	undici: notThere('Agent', 'ProxyAgent'),
 	'js-yaml': notThere('load'),
@@ -27,18 +28,21 @@ const stubs: Readonly<Record<string, string>> = {
 	'./exec_auth.js': neverAsked('ExecAuth'),
 };
 
-/** The way through a SOCKS proxy, nineteen modules of it: they run when the first such proxy is met, instead of at every start. */
+/** The 19 modules for SOCKS proxy support are evaluated on first use instead of at startup. */
 const onFirstUse: Readonly<Record<string, string>> = {
 	'socks-proxy-agent': 'Object.defineProperty(exports, \'SocksProxyAgent\', {enumerable: true, get: () => require(\'socks-proxy-agent\').SocksProxyAgent});',
 };
 
-// Esbuild reads it as a regular expression of Go, which has no flag `v`.
+// Esbuild compiles this as a Go regular expression, which has no `v` flag.
 // eslint-disable-next-line require-unicode-regexp
 const everything = /./;
 
 const isOfConfig = (importer: string): boolean => importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
 
-/** An esbuild plugin that makes the chunk of the cluster connection a tenth as big, which saves about 140 ms of CPU time of every start that looks at a cluster. */
+/**
+ * An esbuild plugin that shrinks the cluster connection chunk to a tenth of its size, saving about 140 ms of CPU time
+ * in every command that connects to a cluster.
+ */
 export const slimKubernetesClient: Plugin = {
 	name: 'slim-kubernetes-client',
 	setup({onResolve, onLoad}) {

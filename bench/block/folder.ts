@@ -1,4 +1,3 @@
-/** A folder that holds two revisions of a release and what lives. */
 import {Buffer} from 'node:buffer';
 import {compose} from '../../source/composition.ts';
 import {encodeRelease} from '../../source/core/record/encode.ts';
@@ -13,7 +12,7 @@ const record = (revision: number, {manifest, config, chart = {}, hooks = [], not
 		chart: {metadata: {name: 'big', version: `1.0.${revision}`, apiVersion: 'v2'}, templates: [], values: {}, files: [], schema: null, ...chart},
 	}));
 	if (!encoded.ok) {
-		throw new Error(`The record would take ${encoded.bytes} bytes.`);
+		throw new Error(`The release record is too large: ${encoded.bytes} bytes.`);
 	}
 
 	const status = revision === 2 ? 'deployed' : 'superseded';
@@ -23,7 +22,6 @@ const record = (revision: number, {manifest, config, chart = {}, hooks = [], not
 	};
 };
 
-/** Opens a session on the folder. */
 export const openFolder = async (folder: string): Promise<Session> => {
 	const session = await compose({
 		demo: false, from: folder, kubeconfig: null, context: null, namespace: null, allNamespaces: false, driver: null, readOnly: false,
@@ -36,7 +34,7 @@ export const openFolder = async (folder: string): Promise<Session> => {
 	return session.value;
 };
 
-/** The texts of its files. */
+/** Returns the contents, by file name, of a folder with two revisions and the live resources. */
 export const filesOf = (make: (revision: number) => Made): Readonly<Record<string, string>> => {
 	const [first, second] = [make(1), make(2)];
 	return {'record-1.json': JSON.stringify(record(1, first)), 'record-2.json': JSON.stringify(record(2, second)), 'live.json': JSON.stringify(second.live)};

@@ -1,16 +1,16 @@
-/** Releases of the sizes and shapes that a cluster may hold: what each of two revisions stores, and what lives. */
+/** Generates large releases of different shapes. */
 import {Buffer} from 'node:buffer';
 import type {JsonValue} from '../../source/core/record/types.ts';
 
-/** UTF-16 units of a manifest, about. */
+/** The approximate manifest length in UTF-16 code units. */
 const usual = 1_000_000;
 
-/** What a revision stores, and what lives. */
+/** The stored content of a revision and its live resources. */
 export type Made = {
 	readonly manifest: string;
 	readonly live: JsonValue;
 	readonly config: JsonValue;
-	/** Parts of the chart besides its metadata. */
+	/** Chart fields other than metadata. */
 	readonly chart?: Readonly<Record<string, JsonValue>>;
 	readonly hooks?: JsonValue;
 	readonly notes?: string;
@@ -23,7 +23,7 @@ const lines = (count: number, line: (index: number) => string): string => Array.
 
 const head = (apiVersion: string, kind: string): string => `---\n# Source: big/templates/all.yaml\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: big\n`;
 
-/** A ConfigMap with all of it in a single key, as a file that was put into it. */
+/** A ConfigMap with one large file under a single key. */
 const oneText = (revision: number, size = usual): Made => {
 	const text = `${lines(size / 50, index => `line ${index} of a long configuration, revision ${index % 400 === 7 ? revision : 0};`)}\n`;
 	return {
@@ -33,7 +33,7 @@ const oneText = (revision: number, size = usual): Made => {
 	};
 };
 
-/** A ConfigMap of twenty thousand short settings. */
+/** A ConfigMap with 20,000 short settings. */
 const manyKeys = (revision: number, size = usual): Made => {
 	const pairs = Array.from({length: size / 50}, (_, index) => [`KEY_NUMBER_${index}`, `value ${index} of a setting, ${index % 400 === 7 ? revision : 0}`] as const);
 	return {
@@ -56,7 +56,6 @@ const schemaOf = (revision: number): JsonValue => ({
 
 const printed = (value: JsonValue, indent: string): string => Object.entries(value as Record<string, JsonValue>).map(([key, inner]) => typeof inner === 'object' ? `${indent}${key}:\n${printed(inner, `${indent}  `)}` : `${indent}${key}: ${JSON.stringify(inner)}`).join('\n');
 
-/** A definition of a custom resource. */
 const definition = (revision: number): Made => {
 	const spec = (schema: JsonValue) => ({
 		group: 'example.test', scope: 'Namespaced', names: {kind: 'Big', plural: 'bigs', singular: 'big', listKind: 'BigList'},
@@ -66,7 +65,7 @@ const definition = (revision: number): Made => {
 	return {manifest, live: {apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata: {name: 'bigs.example.test', ...marks}, spec: spec(schemaOf(99))}, config: schemaOf(revision)};
 };
 
-/** 1 MB in documents of usual size. */
+/** A 1 MB manifest of typically sized documents. */
 const manyDocuments = (revision: number, size = usual): Made => {
 	const data = (index: number, at: number): Record<string, string> => Object.fromEntries(Array.from({length: 40}, (_, key) => [`KEY_${key}`, `value ${index} of key ${key}, ${key === 3 ? at : 0}`]));
 	return {
@@ -76,7 +75,7 @@ const manyDocuments = (revision: number, size = usual): Made => {
 	};
 };
 
-/** Words that pack badly; the same at every run. */
+/** Returns a deterministic generator of words that compress poorly. */
 const randomWords = (seed: number): (() => string) => {
 	let state = seed;
 	return () => {
@@ -87,7 +86,7 @@ const randomWords = (seed: number): (() => string) => {
 
 const nothing = {apiVersion: 'v1', kind: 'List', items: []};
 
-/** A ConfigMap with one text of a single line. */
+/** A ConfigMap whose only value is one very long line. */
 const oneLine = (revision: number, size = usual): Made => {
 	const text = Array.from({length: size / 20}, (_, index) => `word ${index} of ${index % 400 === 7 ? revision : 0},`).join(' ');
 	return {
@@ -97,7 +96,7 @@ const oneLine = (revision: number, size = usual): Made => {
 	};
 };
 
-/** A ConfigMap that holds a file of JSON, and the same as a flow mapping. */
+/** A ConfigMap with a JSON file, and a custom resource with the same data as a flow mapping. */
 const json = (revision: number): Made => {
 	const value = Object.fromEntries(Array.from({length: 4000}, (_, index) => [`panel${index}`, {title: `Panel ${index}`, type: 'graph', targets: [{expr: `sum(rate(requests_total{part="${index}"}[5m]))`, refId: 'A'}], revision: index === 9 ? revision : 0}]));
 	const text = JSON.stringify(value);
@@ -111,14 +110,14 @@ const json = (revision: number): Made => {
 	};
 };
 
-/** Five thousand documents of a few lines. */
+/** A manifest of 5,000 short documents. */
 const smallDocuments = (revision: number): Made => ({
 	manifest: Array.from({length: 5000}, (_, index) => `${head('v1', 'ServiceAccount').replace('name: big', () => `name: big-${index}`)}  labels:\n    revision: "${revision}"\n`).join(''),
 	live: {apiVersion: 'v1', kind: 'List', items: Array.from({length: 5000}, (_, index) => ({apiVersion: 'v1', kind: 'ServiceAccount', metadata: {...metadata, name: `big-${index}`, ...marks, labels: {...marks.labels, revision: '99'}}}))},
 	config: {list: Array.from({length: 5000}, (_, index) => ({name: `big-${index}`}))},
 });
 
-/** A record of several MB of JSON that packs below the limit: a chart with dashboards and definitions in it. */
+/** A chart with several MB of files that compresses to below the record size limit. */
 const heavyChart = (revision: number): Made => {
 	const file = (index: number): string => Buffer.from(lines(3000, line => `# line ${line} of file ${index} of the chart, as it was packed`)).toString('base64');
 	const named = (folder: string) => Array.from({length: 15}, (_, index) => ({name: `${folder}/part-${index}.yaml`, data: file(index)}));
@@ -129,7 +128,7 @@ const heavyChart = (revision: number): Made => {
 	};
 };
 
-/** Secrets of many keys: each value is learned. */
+/** A Secret with many keys. The redactor has to track every value. */
 const secrets = (revision: number): Made => {
 	const word = randomWords(7);
 	const pairs = Array.from({length: 6000}, (_, index) => [`token-${index}`, Buffer.from(`${word()}${word()}${word()}${index === 3 ? revision : ''}`).toString('base64')] as const);
@@ -140,7 +139,7 @@ const secrets = (revision: number): Made => {
 	};
 };
 
-/** Base64 in a single key that does not pack: a record at the limit of what is stored. */
+/** Incompressible base64 under a single key, which brings the record close to the size limit. */
 const packed = (revision: number): Made => {
 	const word = randomWords(revision);
 	const data = Buffer.from(lines(24_000, () => `${word()}${word()}${word()}`)).toString('base64');
@@ -151,7 +150,6 @@ const packed = (revision: number): Made => {
 	};
 };
 
-/** Hundreds of hooks. */
 const hooks = (revision: number): Made => ({
 	manifest: '',
 	live: nothing,
@@ -162,7 +160,7 @@ const hooks = (revision: number): Made => ({
 	})),
 });
 
-/** Nested as deep as is shown. */
+/** Values nested about as deeply as the UI displays. */
 const deep = (revision: number): Made => {
 	const nested = (levels: number): JsonValue => levels === 0 ? revision : {[`level${levels % 10}`]: nested(levels - 1), beside: levels};
 	const value = Object.fromEntries(Array.from({length: 150}, (_, index) => [`tree${index}`, nested(150)]));
@@ -173,7 +171,6 @@ const deep = (revision: number): Made => {
 	};
 };
 
-/** Releases by what they are like. */
 export const shapes = {
 	'one text': oneText, 'many keys': manyKeys, definition, 'many documents': manyDocuments, 'one line': oneLine, json, 'small documents': smallDocuments, 'heavy chart': heavyChart, secrets, packed, hooks, deep,
 } as const;

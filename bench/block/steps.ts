@@ -1,4 +1,3 @@
-/** What is done to a release in one visit. */
 import type {Session} from '../../source/ports/session.ts';
 import {startWorker} from '../../source/tui/runtime/worker-thread.ts';
 import {emptyPane, search, selectPane, withText} from '../../source/tui/state/text-pane.ts';
@@ -7,10 +6,9 @@ import {valueOf} from '../../test/scenarios/value-of.ts';
 const {signal} = new AbortController();
 const room = {height: 40, columns: 120};
 
-/** Measures a step by its name. */
 export type Measure = <T>(name: string, run: () => Promise<T>) => Promise<T>;
 
-/** Visits the release that the folder of a session holds. */
+/** Lists, opens and inspects the release as the UI would, measuring each step. */
 export const stepsOf = async (session: Session, measure: Measure): Promise<void> => {
 	const release = {namespace: 'default', name: 'big'};
 	const uses = startWorker(session, new URL('../../source/worker.ts', import.meta.url));
@@ -27,7 +25,7 @@ export const stepsOf = async (session: Session, measure: Measure): Promise<void>
 	}
 
 	const drift = await measure('drift', async () => valueOf(uses['read-drift']({history, revision: 2, server: false}, signal)));
-	await measure('whole object', async () => drift.objects[0] === undefined ? null : valueOf(uses['read-object']({object: drift.objects[0]}, signal)));
+	await measure('full resource', async () => drift.objects[0] === undefined ? null : valueOf(uses['read-object']({object: drift.objects[0]}, signal)));
 	await measure('diff', async () => valueOf(uses['read-diff']({history, before: 1, after: 2, all: false}, signal)));
 	await measure('rollback', async () => valueOf(uses.rehearse({clientDead: null, release, goal: {kind: 'rollback', to: 1, force: false}, acknowledge: []}, signal)));
 };

@@ -1,8 +1,10 @@
-/** How long the turns of the event loop are while something runs, and what the longest of them did. */
 import {Session as Inspector, type Profiler} from 'node:inspector/promises';
 import process from 'node:process';
 
-/** The longest turn, in CPU milliseconds of this thread, garbage collection in it included; `all` is what the whole took; `where` is what it did, most costly first, when that was asked for. */
+/**
+ * Event loop timings in CPU milliseconds of this thread, including garbage collection. `longest` is the longest turn
+ * and `all` is the total. With profiling on, `where` lists the hottest functions of the longest turn.
+ */
 export type Turns = {readonly longest: number; readonly all: number; readonly where: readonly string[]};
 
 const rest = async (): Promise<void> => new Promise(resolve => {
@@ -11,14 +13,17 @@ const rest = async (): Promise<void> => new Promise(resolve => {
 
 const pause = new Int32Array(new SharedArrayBuffer(4));
 
-/** CPU microseconds of this thread so far. The system adds up what a thread used when it goes to sleep and at every tick, some milliseconds apart: so it sleeps for a moment. */
+/**
+ * Returns this thread's CPU time in microseconds. The kernel updates the counter only on a scheduler tick or when the
+ * thread sleeps, so this sleeps briefly first.
+ */
 export const cpuNow = (): number => {
 	Atomics.wait(pause, 0, 0, 0.05);
 	const {user, system} = process.threadCpuUsage();
 	return user + system;
 };
 
-/** Samples that fell into a turn, counted by every function that was on the stack. */
+/** Ranks functions by the share of samples in the time range that have them on the stack. */
 const hottest = ({nodes, samples = [], timeDeltas = [], startTime}: Profiler.Profile, {from, to}: {readonly from: number; readonly to: number}): readonly string[] => {
 	const parents = new Map(nodes.flatMap(({id, children}) => (children ?? []).map(child => [child, id] as const)));
 	const byId = new Map(nodes.map(node => [node.id, node]));
@@ -46,7 +51,6 @@ const hottest = ({nodes, samples = [], timeDeltas = [], startTime}: Profiler.Pro
 	return [...counts].toSorted(([, one], [, other]) => other - one).slice(0, 24).map(([name, count]) => `${String(Math.round(count / total * 100)).padStart(3)} % ${name}`);
 };
 
-/** Runs something and measures its turns. */
 export const turnsOf = async <T>(run: () => Promise<T>, hasWhere: boolean): Promise<{readonly value: T; readonly turns: Turns}> => {
 	const inspector = new Inspector();
 	if (hasWhere) {

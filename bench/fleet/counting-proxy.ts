@@ -2,12 +2,12 @@ import {createServer, connect, type AddressInfo} from 'node:net';
 
 export type CountingProxy = {
 	readonly port: number;
-	/** Bytes that the server sent since the last call. */
+	/** Returns the number of bytes that the server has sent since the last call. */
 	readonly take: () => number;
 	readonly close: () => void;
 };
 
-/** A door before a server on loopback that counts what comes out of it, encryption included: it looks at nothing. */
+/** Starts a loopback TCP proxy that counts response bytes, including TLS overhead. */
 export const countingProxy = async (serverPort: number): Promise<CountingProxy> => {
 	let received = 0;
 	const door = createServer(client => {

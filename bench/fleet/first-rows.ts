@@ -3,7 +3,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import process from 'node:process';
 import type {Command, Cost, Surroundings} from './measured.ts';
 
-/** Terminal reports that programs ask for and would wait for. */
+/** Terminal queries that block a program until they are answered. */
 const questions = [
 	{asked: '\u{1B}[6n', answer: '\u{1B}[1;1R'},
 	{asked: '\u{1B}[c', answer: '\u{1B}[?62;c'},
@@ -11,14 +11,14 @@ const questions = [
 
 const quoted = (word: string): string => `'${word.replaceAll('\'', String.raw`'\''`)}'`;
 
-/** CPU seconds and peak memory of a process and all that it started, by Linux's own account. */
+/** Reads the CPU seconds and peak memory of a process and its descendants from /proc. */
 const accountOf = (root: number): {readonly cpu: number; readonly memory: number} => {
 	const parents = new Map<number, number>();
 	for (const name of readdirSync('/proc')) {
 		try {
 			parents.set(Number(name), Number(readFileSync(`/proc/${name}/stat`, 'utf8').split(') ')[1]!.split(' ')[1]));
 		} catch {
-			// It is no process, or has just ended.
+			// The entry is not a process, or the process just exited.
 		}
 	}
 
@@ -40,14 +40,17 @@ const accountOf = (root: number): {readonly cpu: number; readonly memory: number
 			cpu += (Number(stat[11]) + Number(stat[12])) / 100;
 			memory = Math.max(memory, Number(/VmHWM:\s+(?<kilobytes>\d+)/v.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.groups?.['kilobytes'] ?? 0) / 1024);
 		} catch {
-			// It has just ended.
+			// The process just exited.
 		}
 	}
 
 	return {cpu, memory};
 };
 
-/** Starts a program in a terminal of 160×50 and ends it once the pattern is on the screen; the wall time is the one until then. Throws where it does not come within two minutes. Linux alone: `script` makes the terminal. */
+/**
+ * Runs a program in a 160×50 terminal and measures it until the pattern appears. Throws after two minutes. Linux only,
+ * because `script` provides the terminal.
+ */
 export const firstRows = async ({file, arguments: arguments_}: Command, rows: RegExp, {scratch, environment, takeBytes}: Surroundings): Promise<Cost> => {
 	takeBytes();
 	const line = ['stty', 'rows', '50', 'cols', '160;', 'exec', ...[file, ...arguments_].map(word => quoted(word))].join(' ');
@@ -56,7 +59,7 @@ export const firstRows = async ({file, arguments: arguments_}: Command, rows: Re
 	const {promise, resolve, reject} = Promise.withResolvers<Cost>();
 	let seen = '';
 	const patience = setTimeout(() => {
-		reject(new Error(`${file} shows no rows within two minutes. It shows:\n${seen.slice(-2000)}`));
+		reject(new Error(`${file} displayed no rows within two minutes. Output:\n${seen.slice(-2000)}`));
 	}, 120_000);
 	child.stdout.setEncoding('utf8').on('data', (text: string) => {
 		seen += text;
@@ -71,7 +74,7 @@ export const firstRows = async ({file, arguments: arguments_}: Command, rows: Re
 		}
 	});
 	child.on('close', code => {
-		reject(new Error(`${file} ended with ${code} before it showed rows. It showed:\n${seen.slice(-2000)}`));
+		reject(new Error(`${file} exited with code ${code} before displaying any rows. Output:\n${seen.slice(-2000)}`));
 	});
 	try {
 		return await promise;

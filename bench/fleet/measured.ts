@@ -3,20 +3,20 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 
-/** What a whole process took: seconds, mebibytes, bytes. */
+/** Resource usage of a process. Times are in seconds and memory is in MiB. */
 export type Cost = {readonly wall: number; readonly cpu: number; readonly memory: number; readonly bytes: number};
 
 export type Command = {readonly file: string; readonly arguments: readonly string[]};
 
 export type Surroundings = {
-	/** A folder for what is told between processes, and the home of those that are measured. */
+	/** A temporary directory, also used as HOME for the measured processes. */
 	readonly scratch: string;
 	readonly environment: Readonly<Record<string, string>>;
-	/** Bytes that were received since the last call. */
+	/** Returns the number of bytes received since the last call. */
 	readonly takeBytes: () => number;
 };
 
-/** Runs a program to its end under GNU time, which tells CPU seconds and the peak of memory. Throws where it fails. */
+/** Runs a program under GNU time to get its CPU time and peak memory. Throws if the program fails. */
 export const measured = async ({file, arguments: arguments_}: Command, {scratch, environment, takeBytes}: Surroundings): Promise<Cost> => {
 	const told = path.join(scratch, 'time');
 	takeBytes();
@@ -29,7 +29,7 @@ export const measured = async ({file, arguments: arguments_}: Command, {scratch,
 			if (code === 0) {
 				resolve();
 			} else {
-				reject(new Error(`${file} ${arguments_.join(' ')} ended with ${code}`));
+				reject(new Error(`${file} ${arguments_.join(' ')} exited with code ${code}`));
 			}
 		});
 	});
@@ -40,7 +40,6 @@ export const measured = async ({file, arguments: arguments_}: Command, {scratch,
 
 const median = (numbers: readonly number[]): number => numbers.toSorted((one, other) => one - other)[Math.floor(numbers.length / 2)]!;
 
-/** The medians of several runs. */
 export const medianOf = (costs: readonly Cost[]): Cost => ({
 	wall: median(costs.map(({wall}) => wall)),
 	cpu: median(costs.map(({cpu}) => cpu)),

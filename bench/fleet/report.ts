@@ -3,7 +3,7 @@ import type {Cost} from './measured.ts';
 
 const size = (bytes: number): string => bytes < 1_000_000 ? `${(bytes / 1000).toFixed(0)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
 
-/** Prints the costs of each peer, with how many times the first one's they are. */
+/** Prints each program's usage and its ratio to the first program's. */
 export const table = (title: string, costs: ReadonlyMap<string, Cost>): void => {
 	const [first] = costs.values();
 	const line = (peer: string, cost: Cost): string => {
@@ -14,12 +14,12 @@ export const table = (title: string, costs: ReadonlyMap<string, Cost>): void => 
 	process.stdout.write(`\n${title}\n${Array.from(costs, ([peer, cost]) => line(peer, cost)).join('\n')}\n`);
 };
 
-/** Seconds until k9s 0.50.16 shows its first rows of 2,000 × 10, as measured where it could be built; used where it is not. */
+/** Time to first rows measured for k9s 0.50.16 with 2,000 releases of 10 revisions. Used when k9s is not installed. */
 const k9sRows = 14;
 
 type Figures = {readonly list: ReadonlyMap<string, Cost>; readonly rows: ReadonlyMap<string, Cost>; readonly k9s: Cost | null};
 
-/** Prints each goal with what was reached. */
+/** Prints each performance target next to the measured result. */
 export const judge = ({list, rows, k9s}: Figures): void => {
 	const [ours] = list.values();
 	const [firstRows] = rows.values();
@@ -28,10 +28,10 @@ export const judge = ({list, rows, k9s}: Figures): void => {
 	const bare = ours!.wall / list.get('bare Node program')!.wall;
 	const rowsGoal = (k9s?.wall ?? k9sRows) / firstRows!.wall;
 	const goal = (text: string, isReached: boolean): string => `  ${isReached ? 'reached' : 'MISSED '}  ${text}`;
-	process.stdout.write(`\ngoals\n${[
-		goal(`the list at least 15 times faster than helm list -A: ${least('wall').toFixed(1)} times`, least('wall') >= 15),
-		goal(`in a fifth of its memory: a ${least('memory').toFixed(1)}th`, least('memory') >= 5),
-		goal(`within twice a bare Node program: ${bare.toFixed(2)} times`, bare <= 2),
-		goal(`first rows at least 50 times sooner than in k9s (${k9s === null ? `${k9sRows} s as once measured` : 'here'}): ${rowsGoal.toFixed(1)} times`, rowsGoal >= 50),
+	process.stdout.write(`\ntargets\n${[
+		goal(`list at least 15× faster than helm list -A: ${least('wall').toFixed(1)}×`, least('wall') >= 15),
+		goal(`at least 5× less memory than helm list -A: ${least('memory').toFixed(1)}×`, least('memory') >= 5),
+		goal(`within 2× of a bare Node program: ${bare.toFixed(2)}×`, bare <= 2),
+		goal(`first rows at least 50× faster than k9s (${k9s === null ? `${k9sRows} s, measured earlier` : 'measured in this run'}): ${rowsGoal.toFixed(1)}×`, rowsGoal >= 50),
 	].join('\n')}\n`);
 };

@@ -1,9 +1,9 @@
-/** A fleet of releases, written straight to the API server: many records of realistic size in seconds. */
+/** Writes release records directly to the API server, which creates a large fleet in seconds. */
 import {Buffer} from 'node:buffer';
 import https from 'node:https';
 import {encodeRelease} from '../../source/core/record/encode.ts';
 
-/** Text that does not pack well, so that a record has the size that real ones have (about 20 KB stored). */
+/** Generates text that compresses poorly, so that a stored record has a realistic size of about 20 KB. */
 const filler = (seed: number): string => {
 	let state = seed;
 	return Array.from({length: 2600}, () => {
@@ -26,7 +26,7 @@ const record = (name: string, namespace: string, version: number, status: string
 		namespace,
 	}));
 	if (!encoded.ok) {
-		throw new Error('The bench\'s records are too large');
+		throw new Error('The generated release record exceeds the size limit.');
 	}
 
 	return {
@@ -38,12 +38,11 @@ const record = (name: string, namespace: string, version: number, status: string
 	};
 };
 
-/** How to reach the API server. */
 export type Target = {readonly server: string; readonly token: string; readonly authority: Buffer};
 
 export type Fleet = {readonly releases: number; readonly revisions: number; readonly namespaces: number};
 
-/** The status of each revision: all superseded but the newest, which is deployed, now and then failed or locked. */
+/** Older revisions are superseded. The latest is usually deployed, and occasionally failed or pending. */
 const statusOf = ({revisions}: Fleet, release: number, version: number): string => {
 	if (version < revisions) {
 		return 'superseded';
@@ -52,12 +51,11 @@ const statusOf = ({revisions}: Fleet, release: number, version: number): string 
 	return release % 50 === 7 ? 'failed' : (release % 100 === 13 ? 'pending-upgrade' : 'deployed');
 };
 
-/** Where a release of the fleet is and what it is called. */
 export const memberOf = ({namespaces}: Fleet, release: number): {readonly namespace: string; readonly name: string} => ({namespace: `fleet-${release % namespaces}`, name: `rel-${release}`});
 
 const hands = 24;
 
-/** Writes namespaces and records. Throws on any answer but 201. */
+/** Creates the namespaces and release records. Throws on any response other than 201. */
 export const writeFleet = async ({server, token, authority}: Target, fleet: Fleet): Promise<void> => {
 	const agent = new https.Agent({keepAlive: true, maxSockets: hands, ca: authority});
 	const post = async (target: string, body: unknown): Promise<void> => new Promise((resolve, reject) => {

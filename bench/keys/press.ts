@@ -1,4 +1,4 @@
-/** Presses keys and measures them. Bundled and started by `bench/keys.ts`. */
+/** The bundled entry point of the key press benchmark. */
 import {Readable, Writable} from 'node:stream';
 import process from 'node:process';
 import {encodeRelease} from '../../source/core/record/encode.ts';
@@ -12,7 +12,6 @@ const budget = 8;
 
 const statusOf = (release: number): string => release % 50 === 7 ? 'failed' : (release % 100 === 13 ? 'pending-upgrade' : 'deployed');
 
-/** The newest record of a release of the fleet. */
 const recordOf = (release: number): StoredRecord => {
 	const [name, namespace, status, version] = [`release-${release}`, `team-${release % 40}`, statusOf(release), 1 + (release % 30)];
 	const time = new Date(Date.UTC(2026, 9, 1) + (release * 60_000)).toISOString();
@@ -49,14 +48,14 @@ const recordOf = (release: number): StoredRecord => {
 
 type Screen = {readonly press: (key: string) => Promise<{readonly cpu: number; readonly wall: number}>; readonly close: () => Promise<void>; readonly shows: (words: string) => Promise<void>};
 
-/** CPU milliseconds of this thread; the wall time is that of the machine's other processes too. */
+/** Uses thread CPU time because wall time depends on other processes. */
 const cpuNow = (): number => {
 	const {user, system} = process.threadCpuUsage();
 	return (user + system) / 1000;
 };
 
 const nothing = (): void => {
-	// A stub holds no process.
+	// The fake stdin has no underlying handle to control.
 };
 
 const turn = async (): Promise<void> => new Promise(resolve => {
@@ -83,7 +82,7 @@ const openScreen = async (size: Size, records: readonly StoredRecord[]): Promise
 		stdout: stdout as unknown as NodeJS.WriteStream, stdin: stdin as unknown as NodeJS.ReadStream, environment, maxFps: 1000,
 	});
 
-	/** Waits until nothing was drawn for a while. */
+	/** Waits until rendering has stopped. */
 	const quiet = async (): Promise<void> => {
 		for (let still = 0, before = drawn.frames; still < 6; still++) {
 			await turn();
@@ -130,7 +129,7 @@ const at = (sorted: readonly number[], part: number): number => sorted[Math.min(
 const report = (name: string, costs: ReadonlyArray<{readonly cpu: number; readonly wall: number}>): void => {
 	const [cpu, wall] = (['cpu', 'wall'] as const).map(key => costs.map(cost => cost[key]).toSorted((one, other) => one - other)) as [number[], number[]];
 	const late = cpu.filter(time => time > budget).length;
-	process.stdout.write(`${name.padEnd(34)} CPU ms ${at(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${at(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${at(cpu, 0.99).toFixed(1).padStart(5)}  most ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${at(wall, 0.5).toFixed(1).padStart(5)}   over ${budget} ms: ${late} of ${cpu.length}\n`);
+	process.stdout.write(`${name.padEnd(34)} CPU ms ${at(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${at(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${at(cpu, 0.99).toFixed(1).padStart(5)}  max ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${at(wall, 0.5).toFixed(1).padStart(5)}   over ${budget} ms: ${late} of ${cpu.length}\n`);
 };
 
 const repeat = async (screen: Screen, keys: string, times: number): Promise<ReadonlyArray<{readonly cpu: number; readonly wall: number}>> => {
@@ -147,12 +146,12 @@ for (const size of [{columns: 80, rows: 24}, {columns: 160, rows: 50}]) {
 	const screen = await openScreen(size, fleet);
 	await screen.shows('of 10,0');
 	const name = `${size.columns}×${size.rows}`;
-	// The first presses are those of code that was not compiled yet.
+	// Warm up the JIT compiler.
 	await repeat(screen, 'jk', 100);
 	report(`${name} down and up`, await repeat(screen, 'jk', 200));
 	report(`${name} down, scrolling`, await repeat(screen, 'j', 300));
-	report(`${name} a page down`, await repeat(screen, '\u{4}', 200));
-	report(`${name} to the ends`, await repeat(screen, 'Gg', 100));
+	report(`${name} page down`, await repeat(screen, '\u{4}', 200));
+	report(`${name} bottom and top`, await repeat(screen, 'Gg', 100));
 	await screen.press('/');
 	report(`${name} typing a filter`, await repeat(screen, 'release-9\u{7F}\u{7F}', 110));
 	await screen.close();

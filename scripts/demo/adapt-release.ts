@@ -1,4 +1,3 @@
-/** A recording as a release of the demo. */
 import type {ServedKind} from '../../source/ports/cluster.ts';
 import {createIdentifiers} from './identifiers.ts';
 import {createMoves} from './moves.ts';
@@ -13,7 +12,10 @@ export type AdaptedRelease = {
 	readonly kinds: readonly ServedKind[];
 };
 
-/** `order` is the place of the release among all, from 1: resourceVersions tell recordings apart by it. */
+/**
+ * Converts a recording to a demo release. `order` is the release's 1-based position, which keeps resourceVersions
+ * unique across recordings.
+ */
 export const adaptRelease = async (release: DemoRelease, order: number): Promise<AdaptedRelease> => {
 	const {records, objects, facts} = await readRecording(release.recording);
 	const sound = release.sound === undefined ? null : await readRecording(release.sound);
@@ -24,7 +26,7 @@ export const adaptRelease = async (release: DemoRelease, order: number): Promise
 		moves: createMoves(recorded, release),
 		identifiers: createIdentifiers(release.recording, order),
 	};
-	// Namespaces are older than what is in them.
+	// A namespace must be older than the resources in it.
 	const first = recorded[0]!.created;
 	const founded = createMoves([{revision: 1, created: first}], {revisions: ['95w']});
 	const newest = recorded.at(-1)!.revision;

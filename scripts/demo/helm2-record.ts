@@ -1,13 +1,16 @@
-/** A record of Helm 2, which Tiller kept in ConfigMaps of its own namespace: name and status on the labels, the body in protocol buffers. */
+/**
+ * Builds a Helm 2 release record. Tiller stored these as ConfigMaps in its own namespace, with the name and status in
+ * labels and a protobuf body.
+ */
 import {gzipSync} from 'node:zlib';
 import type {ApiObject} from './objects.ts';
 import {ago, serverTime, unixSeconds} from './times.ts';
 
-/** One length-delimited field of a protocol buffers message; short ones only. */
+/** Encodes a short length-delimited protobuf field. */
 const field = (number: number, content: string | Uint8Array): Uint8Array => {
 	const bytes = typeof content === 'string' ? Buffer.from(content) : content;
 	if (number > 15 || bytes.length > 127) {
-		throw new RangeError('Only short fields are written here');
+		throw new RangeError('Only field numbers up to 15 and lengths up to 127 bytes are supported.');
 	}
 
 	return Buffer.concat([Buffer.from([(number * 8) + 2, bytes.length]), bytes]);

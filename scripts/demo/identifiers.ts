@@ -1,9 +1,12 @@
 import {createHash} from 'node:crypto';
 
-/** Uids and resourceVersions that differ between recordings, and are the same in every run. */
+/** Maps recorded UIDs and resourceVersions to deterministic values that are unique across recordings. */
 export type Identifiers = {readonly uid: (recorded: string) => string; readonly resourceVersion: (recorded: string) => string};
 
-/** Recordings count both from 1 and from 1000; `order` tells them apart. What was written later within one has the higher resourceVersion still. */
+/**
+ * Every recording numbers UIDs from 1 and resourceVersions from 1000. Offsetting resourceVersions by `order` avoids
+ * collisions and preserves the write order within a recording.
+ */
 export const createIdentifiers = (recording: string, order: number): Identifiers => ({
 	uid(recorded) {
 		const hex = createHash('sha256').update(`${recording} ${recorded}`).digest('hex');

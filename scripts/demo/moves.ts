@@ -1,33 +1,36 @@
-/** Moves what happened within seconds of a recording to where it would be in the life of a release. */
+/** Spreads the timestamps of a recording, which are seconds apart, over a realistic release lifetime. */
 import {ago, serverTime} from './times.ts';
 
-/** A part of a recording and how far it moves; milliseconds. */
+/** The start of a recording segment and the offset to apply to it, in milliseconds. */
 type Part = {readonly from: number; readonly shift: number};
 
-/** When each revision began in the demo, and what was done by hand after the last of them, as spans before its present. */
+/** The age in the demo of each revision, and of any manual changes made after the last one. */
 export type Life = {
 	readonly revisions: readonly string[];
 	readonly after?: string;
-	/** The moment of the recording that begins what was done after; absent where only the writer or the field tells it. */
+	/**
+	 * The recorded time at which the manual changes start. Omitted if only the field manager or field name identifies
+	 * them.
+	 */
 	readonly afterFrom?: string;
 };
 
-/** Which part a moment belongs to, counted from 0, where the moment alone does not tell: a recording has whole seconds. */
+/** Assigns an ambiguous timestamp to a zero-based segment. Recorded timestamps have only one-second resolution. */
 export type Hint = {
 	readonly exactly?: number;
 	readonly least?: number;
-	/** Whether it was done after the last revision; absent where its moment tells. */
+	/** Whether the change came after the last revision. If omitted, the timestamp decides. */
 	readonly isAfter?: boolean;
 };
 
-export type RecordedRevision = {readonly revision: number; /** When its record was created. */ readonly created: string};
+export type RecordedRevision = {readonly revision: number; /** The creationTimestamp of the release record. */ readonly created: string};
 
 export type Moves = {
-	/** A time as Kubernetes or Helm writes it; its fraction stays. */
+	/** Shifts an RFC 3339 timestamp, preserving fractional seconds. */
 	readonly time: (text: string, hint?: Hint) => string;
-	/** Unix seconds, as in the labels `createdAt` and `modifiedAt`. */
+	/** Shifts a Unix time in seconds, as used by the `createdAt` and `modifiedAt` labels. */
 	readonly seconds: (text: string, hint?: Hint) => string;
-	/** The part that a revision is, counted from 0. */
+	/** Returns the zero-based segment index of a revision. */
 	readonly partOf: (revision: number) => number;
 };
 
@@ -35,10 +38,10 @@ const timePattern = /^(?<seconds>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?<fraction>\.\d
 
 export const isTime = (text: string): boolean => timePattern.test(text);
 
-/** The life has as many revisions as the recording, which is in their order. */
+/** `recorded` must be sorted by revision and have one entry for each age in the timeline. */
 export const createMoves = (recorded: readonly RecordedRevision[], {revisions, after, afterFrom}: Life): Moves => {
 	if (recorded.length !== revisions.length) {
-		throw new RangeError(`The recording has ${recorded.length} revisions, its life ${revisions.length}`);
+		throw new RangeError(`The recording has ${recorded.length} revisions, but its timeline has ${revisions.length}.`);
 	}
 
 	const parts: readonly Part[] = recorded.map(({created}, index) => ({from: Date.parse(created), shift: ago(revisions[index]!) - Date.parse(created)}));

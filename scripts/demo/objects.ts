@@ -1,15 +1,14 @@
-/** Objects of a recording as objects of the demo. */
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Identifiers} from './identifiers.ts';
 import {changeTexts, renameText, type Names} from './names.ts';
 import {isTime, type Hint, type Moves} from './moves.ts';
 
-/** All that makes a recording a release of the demo. */
+/** The transformations that turn a recording into a demo release. */
 export type Adaptation = {
 	readonly names: Names;
 	readonly moves: Moves;
 	readonly identifiers: Identifiers;
-	/** Who wrote in Helm's place; null where Helm did. */
+	/** The field manager that replaces Helm, or null to keep Helm. */
 	readonly writer: string | null;
 };
 
@@ -33,16 +32,18 @@ export type ApiObject = {
 
 const uidPattern = /\b0{8}-0{4}-4000-8000-\d{12}\b/gv;
 
-/** Who wrote by hand. Namespaces are made with `kubectl create` before anything else. */
+/** Excludes `kubectl create`, which only sets up the namespace before the recording starts. */
 const isByHand = (manager: string): boolean => manager.startsWith('kubectl') && manager !== 'kubectl-create';
 
-/** Helm's name on records, and on objects. */
+/** Helm's field manager names on release records and on resources. */
 const helmManagers: ReadonlySet<string> = new Set(['Helm', 'helm']);
 
-/** Fields that say when a deletion was asked for. */
+/** Fields that record when a deletion was requested. */
 const deletionKeys = new Set(['deletionTimestamp', 'deleted']);
 
-/** Moves and renames all texts of a value; `hint` places a time that is found under a key. */
+/**
+ * Shifts timestamps and replaces names and identifiers throughout a value. `hint` selects the time segment for a key.
+ */
 export const adaptTexts = (value: JsonValue, {names, moves, identifiers}: Adaptation, hint: (key: string) => Hint): JsonValue => {
 	const replaced = (text: string): string => renameText(text, names).replaceAll(uidPattern, uid => identifiers.uid(uid));
 	return changeTexts(value, {
@@ -57,13 +58,13 @@ export const adaptTexts = (value: JsonValue, {names, moves, identifiers}: Adapta
 				return identifiers.resourceVersion(text);
 			}
 
-			// A value of a chart that happens to be what the namespace is called.
+			// The chart's `team` value equals the namespace name only by coincidence.
 			return key === 'team' ? text : replaced(text);
 		},
 	});
 };
 
-/** An object of the cluster. The time in an entry of `managedFields` belongs to who wrote it. */
+/** Converts a recorded resource. Each `managedFields` timestamp is shifted according to its field manager. */
 export const adaptObject = (object: ApiObject, adaptation: Adaptation, hint: (key: string) => Hint = () => ({})): ApiObject => {
 	const {metadata: {managedFields = [], ...metadata}, ...rest} = object;
 	const adapted = adaptTexts({...rest, metadata}, adaptation, hint) as unknown as ApiObject;

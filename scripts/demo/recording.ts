@@ -1,16 +1,14 @@
-/** Reads a recording: what `npm run record` wrote of one situation. */
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import {parseAllDocuments} from 'yaml';
 import type {ServedKind} from '../../source/ports/cluster.ts';
 import type {ApiObject} from './objects.ts';
 
-/** The folder of all scenarios. */
 export const scenarios = path.join(import.meta.dirname, '../../fixtures/scenarios');
 
 export type Recording = {
 	readonly records: readonly ApiObject[];
-	/** Live objects and events. */
+	/** Live resources and events. */
 	readonly objects: readonly ApiObject[];
 	readonly facts: {readonly helmVersion: string; readonly kubernetesVersion: string; readonly kinds: readonly ServedKind[]};
 };
@@ -20,7 +18,7 @@ const objectsIn = async (file: string): Promise<readonly ApiObject[]> => parseAl
 export const readRecording = async (name: string): Promise<Recording> => {
 	const file = (part: string): string => path.join(scenarios, name, part);
 	const events = objectsIn(file('events.yaml')).catch((error: unknown) => {
-		// Where nothing happened that the API server tells, there is no file.
+		// A recording without events has no events file.
 		if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
 			return [];
 		}

@@ -1,4 +1,4 @@
-/** Records of a recording as records of the demo: the same bodies under other names and at other times. */
+/** Converts recorded release records to demo records by changing their names and timestamps. */
 import {gunzipSync} from 'node:zlib';
 import {encodeRelease} from '../../source/core/record/encode.ts';
 import {rewriteJson, type JsonChange} from '../../source/core/record/rewrite-json.ts';
@@ -13,7 +13,7 @@ import {
 import type {Hint} from './moves.ts';
 import {renameText} from './names.ts';
 
-/** What Helm's client wrote of a release where it runs: all other texts are the chart's. */
+/** The release fields that Helm generates at run time. All other strings come from the chart. */
 const places: ReadonlyArray<readonly string[]> = [['name'], ['namespace'], ['manifest'], ['hooks'], ['info', 'description'], ['info', 'notes'], ['info', 'first_deployed'], ['info', 'last_deployed'], ['info', 'deleted']];
 
 const at = (value: JsonValue, path: readonly string[]): JsonValue | undefined => {
@@ -25,7 +25,7 @@ const at = (value: JsonValue, path: readonly string[]): JsonValue | undefined =>
 	return inner;
 };
 
-/** Adapts a body and leaves every other byte of it alone. */
+/** Rewrites the generated fields of a release body and preserves every other byte. */
 export const adaptBody = (json: string, adaptation: Adaptation, part: number): string => {
 	const body = JSON.parse(json) as JsonValue;
 	const changes = places.flatMap((path): readonly JsonChange[] => {
@@ -34,7 +34,7 @@ export const adaptBody = (json: string, adaptation: Adaptation, part: number): s
 			return [];
 		}
 
-		// The first revision began when the release did.
+		// `first_deployed` always refers to the first revision.
 		const key = path.at(-1)!;
 		const adapted = adaptTexts({[key]: value}, adaptation, () => ({exactly: key === 'first_deployed' ? 0 : part})) as Readonly<Record<string, JsonValue>>;
 		return [{path, value: adapted[key]!}];
@@ -42,26 +42,29 @@ export const adaptBody = (json: string, adaptation: Adaptation, part: number): s
 	return rewriteJson(json, changes);
 };
 
-/** What a Secret has under `release`: base64 of base64 of gzip. */
+/** Removes the Secret's base64 layer, leaving Helm's base64-encoded gzip. */
 const payloadOf = (record: ApiObject): string => Buffer.from(record.data!['release']!, 'base64').toString();
 
 const adaptPayload = (payload: string, adaptation: Adaptation, part: number): string => {
 	const encoded = encodeRelease(adaptBody(gunzipSync(Buffer.from(payload, 'base64')).toString(), adaptation, part));
 	if (!encoded.ok) {
-		throw new RangeError(`${adaptation.names.name} would have ${encoded.bytes} bytes`);
+		throw new RangeError(`The release record of ${adaptation.names.name} is too large: ${encoded.bytes} bytes.`);
 	}
 
 	return encoded.payload;
 };
 
-/** As its label says: a broken record says nothing else. */
+/** Uses the label because the body may be corrupt. */
 export const revisionOf = (record: ApiObject): number => Number(record.metadata.labels!['version']);
 
 const statusOf = (record: ApiObject): string => record.metadata.labels!['status']!;
 
 const removals: ReadonlySet<string> = new Set(['uninstalling', 'uninstalled']);
 
-/** When a record was written last: at its removal; where it is superseded, by the next revision that went well; else by itself. */
+/**
+ * A record was last written by the uninstall, by the next successful revision if it is superseded, or otherwise by its
+ * own operation.
+ */
 const lastWrite = (record: ApiObject, records: readonly ApiObject[], {moves}: Adaptation): Hint => {
 	const revision = revisionOf(record);
 	const status = statusOf(record);
@@ -75,7 +78,7 @@ const lastWrite = (record: ApiObject, records: readonly ApiObject[], {moves}: Ad
 	};
 };
 
-/** Helm 4 hands the label `modifiedAt` on from the record before, so it can be older than the record. */
+/** Helm 4 copies the `modifiedAt` label from the previous record, so the label can be older than the record. */
 const adaptLabels = (record: ApiObject, {names, moves}: Adaptation, written: Hint): Readonly<Record<string, string>> => {
 	const {labels = {}, creationTimestamp} = record.metadata;
 	const {createdAt, modifiedAt} = labels;
@@ -89,9 +92,11 @@ const adaptLabels = (record: ApiObject, {names, moves}: Adaptation, written: Hin
 };
 
 export type RecordChange = {
-	/** A record whose body stands in for one that cannot be read, and is cut to the length that the recording has left of it. */
+	/**
+	 * An intact record that supplies the body for a corrupt one. The body is truncated to the corrupt payload's length.
+	 */
 	readonly body?: ApiObject;
-	/** Whether Helm kept it in a ConfigMap, as `HELM_DRIVER=configmap` does. */
+	/** Stores the record in a ConfigMap, as `HELM_DRIVER=configmap` does. */
 	readonly isConfigMap?: boolean;
 	/** All records of the release. */
 	readonly records: readonly ApiObject[];
@@ -100,7 +105,9 @@ export type RecordChange = {
 /** Only Secrets have a type. */
 const withoutType = (entries: readonly FieldsEntry[]): readonly FieldsEntry[] => entries.map(({fieldsV1: {'f:type': _, ...fieldsV1}, ...entry}) => ({...entry, fieldsV1}));
 
-/** A record of Helm; a broken one keeps its length, and gets its text from a sound record of the same story. */
+/**
+ * Converts a release record. A truncated record is rebuilt from an intact equivalent and truncated to the same length.
+ */
 export const adaptRecord = (record: ApiObject, adaptation: Adaptation, {body, isConfigMap = false, records}: RecordChange): ApiObject => {
 	const part = adaptation.moves.partOf(revisionOf(record));
 	const recorded = payloadOf(record);

@@ -1,4 +1,4 @@
-/** The demo's present: a quiet Monday night. */
+/** The fixed current time of the demo. */
 export const now = Date.parse('2026-11-02T03:14:09Z');
 
 const units: Readonly<Record<string, number>> = {
@@ -9,7 +9,7 @@ const units: Readonly<Record<string, number>> = {
 	w: 604_800_000,
 };
 
-/** Milliseconds of a span such as `41m`, `2d4h` or `5m12s`. */
+/** Parses a duration such as `41m`, `2d4h` or `5m12s`. */
 export const span = (text: string): number => {
 	let sum = 0;
 	for (const {groups} of text.matchAll(/(?<!\d)(?<count>\d{1,9})(?<unit>[a-z])/gv)) {
@@ -19,16 +19,16 @@ export const span = (text: string): number => {
 	return sum;
 };
 
-/** A moment so long before the demo's present. */
+/** Returns the time that lies the given duration before `demoNow`. */
 export const ago = (text: string): number => now - span(text);
 
-/** As the API server writes times: whole seconds, UTC. */
+/** The API server writes timestamps in UTC with whole seconds. */
 export const serverTime = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
-/** Without its trailing zeros, as Go prints a fraction. */
+/** Go prints fractional seconds without trailing zeros. */
 const trimmed = (fraction: string): string => fraction.endsWith('0') ? trimmed(fraction.slice(0, -1)) : fraction;
 
-/** As a client of Helm writes times: nanoseconds, in the zone of its machine. */
+/** The Helm client writes timestamps in its local time zone with nanoseconds. */
 export const clientTime = (milliseconds: number, zoneHours = 0): string => {
 	const fraction = trimmed(String((milliseconds * 7919) % 1_000_000_000).padStart(9, '1'));
 	const local = new Date(milliseconds + (zoneHours * span('1h'))).toISOString().slice(0, 19);

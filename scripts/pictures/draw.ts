@@ -1,4 +1,4 @@
-/** Walks through the demo as a person would and draws what the terminal shows. Bundled and started by `scripts/pictures.ts`. */
+/** The bundled entry point that navigates through the demo and saves screenshots. */
 import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -18,21 +18,21 @@ const picture = async (name: string, title: string): Promise<void> => {
 };
 
 await mkdir(folder, {recursive: true});
-// Bodies come after labels: only a body tells that it is broken.
-await ui.see('cut off, last good 1', 'unreadable', 'Rollback to 1', 'history kept', 'by their records');
-await picture('releases', 'The releases of the demo, worst first');
+// Wait for the record bodies, which load after the labels and reveal corrupt records.
+await ui.see('last good rev 1', 'unreadable', 'Rollback to 1', 'history kept', 'per release records');
+await picture('releases', 'Demo releases, sorted by severity');
 await openRelease(ui, 'payments/api');
-await ui.see('Roll back to 1');
-await picture('decision', 'What to do about a release whose upgrade was cut off');
+await ui.see('Roll back to revision 1');
+await picture('decision', 'Options for a release whose upgrade was interrupted');
 await backToList(ui);
 await openRelease(ui, 'shop/web');
 ui.press('tab-history');
 await ui.see('WHEN', 'Upgrade complete');
-await picture('history', 'The history of a release');
+await picture('history', 'Release history');
 await backToList(ui);
 await openRelease(ui, 'payments/api');
-await ui.see('Roll back to 1');
+await ui.see('Roll back to revision 1');
 ui.press('open');
 await ui.see('GO', '--history-max=0');
-await picture('plan', 'The plan of a rollback');
+await picture('plan', 'Rollback plan');
 await ui.close();

@@ -1,9 +1,9 @@
-/** Draws a terminal's screen as an SVG: what the emulator holds, cell for cell, so that a picture cannot show what the program does not. */
+/** Renders a terminal emulator's buffer as SVG, cell by cell, so that screenshots match the program's real output. */
 import headless, {type IBufferCell, type IBufferLine, type Terminal} from '@xterm/headless';
 
 export type Screen = {readonly columns: number; readonly rows: number};
 
-/** The sixteen colours that a dark terminal theme has. */
+/** The 16 ANSI colors of a dark terminal theme. */
 const palette = [
 	'#1d2027',
 	'#e06c75',
@@ -28,7 +28,7 @@ const cell = {width: 8.4, height: 18, font: 14};
 
 const levels = [0, 95, 135, 175, 215, 255];
 
-/** A colour of the 256, or of 24 bits, as the emulator numbers it. */
+/** Converts a 256-color index or a 24-bit color to CSS. */
 const colour = (number: number, isRgb: boolean): string => {
 	if (isRgb) {
 		return `#${number.toString(16).padStart(6, '0')}`;
@@ -76,7 +76,7 @@ const runsOf = (line: IBufferLine, columns: number): readonly Run[] => {
 		const style = styleOf(it);
 		const text = it.getChars() === '' ? ' ' : it.getChars();
 		const last = runs.at(-1);
-		// A character outside of ASCII may be drawn wider or narrower than its cell: it gets a run of its own, held to its place.
+		// A non-ASCII character may render wider or narrower than its cell, so it gets its own positioned run.
 		const joins = last !== undefined && isSame(last, style) && text <= '~' && last.text <= '~~';
 		if (joins) {
 			last.text += text;
@@ -105,7 +105,7 @@ const written = async (terminal: Terminal, bytes: string): Promise<void> => new 
 	terminal.write(bytes, resolve);
 });
 
-/** Everything that was written to a terminal of a size, drawn as its screen stands at the end. */
+/** Replays terminal output and renders the final screen. */
 export const drawSvg = async (bytes: string, {columns, rows}: Screen, title: string): Promise<string> => {
 	const terminal = new headless.Terminal({cols: columns, rows, allowProposedApi: true, scrollback: 0, convertEol: true});
 	await written(terminal, bytes);
