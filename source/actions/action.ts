@@ -119,6 +119,6 @@ export type Action<Request extends ActionRequest = ActionRequest, P extends Plan
 /** Explains the watch that follows an action, and whether the user can already deploy. */
 export const describeWatch = (outcome: ActionOutcome): string => {
 	const isUnlocked = outcome.after !== null && !isPending(lastRevision(outcome.after)?.status ?? null);
-	const subject = 'output' in outcome ? 'Helm has ended. The records are' : 'The records are written. They are';
-	return `${subject} watched for a late write of the old client.${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`;
+	const subject = 'output' in outcome ? 'Helm has exited.' : 'The release records were updated.';
+	return `${subject} Watching for a late write by the old client.${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`;
 };

@@ -5,23 +5,29 @@ import {fail, ok, type Result} from '../core/problem/problem.ts';
 type Operation = 'rollback' | 'uninstall';
 
 const flagOf: {readonly [Name in keyof Required<PolicyFlags>]: (operation: Operation) => Flag} = {
-	timeout: () => valued('timeout DURATION', 'duration', 'Helm\'s timeout, for each wait and each hook; else by the config file, else 5m'),
-	wait: operation => optionalChoice('wait', waitStrategies, 'watcher', `how Helm waits, by Helm 4's names, put into Helm 3's words: --wait alone is watcher; else by the config file, else ${builtInOf[operation].wait}`),
-	waitForJobs: () => yes('wait-for-jobs', 'wait for Jobs too; goes with watcher and legacy'),
-	noHooks: () => yes('no-hooks', 'leave the chart\'s hooks out'),
-	historyMax: () => valued('history-max NUMBER', 'text', 'records to keep; else by the config file, else 0, which keeps all'),
-	cleanupOnFail: () => yes('cleanup-on-fail', 'delete objects that the run created, should one be refused; not when a wait runs out'),
-	forceConflicts: () => yes('force-conflicts', 'take fields that others hold, where Helm 4 applies server-side; the plan names each'),
+	timeout: () => valued('timeout DURATION', 'duration', 'Helm\'s timeout for each wait and hook (default: config file, then 5m)'),
+	wait: operation => optionalChoice('wait', waitStrategies, 'watcher', `Helm 4 wait strategy, translated for Helm 3; --wait alone means watcher (default: config file, then ${builtInOf[operation].wait})`),
+	waitForJobs: () => yes('wait-for-jobs', 'also wait for Jobs; requires --wait=watcher or --wait=legacy'),
+	noHooks: () => yes('no-hooks', 'do not run the chart\'s hooks'),
+	historyMax: () => valued('history-max NUMBER', 'text', 'maximum revisions to keep; 0 keeps all (default: config file, then 0)'),
+	cleanupOnFail: () => yes('cleanup-on-fail', 'delete newly created resources if an apply fails, but not on a timeout'),
+	forceConflicts: () => yes('force-conflicts', 'take over conflicting fields in Helm 4 server-side apply; the plan lists them'),
 };
 
-/** Flags that say how Helm is run for one operation. They go before what the config file says, and only where they are given; the plan shows each setting with where it is from. */
+/**
+ * Returns the Helm flags for an operation. Explicit flags override the config file, and the plan shows the source of
+ * each setting.
+ */
 export const policyFlagsFor = (operation: Operation): readonly Flag[] => settingsOf[operation].map(name => flagOf[name](operation));
 
 const readHistoryMax = (text: string): Result<number> => /^\d{1,6}$/v.test(text)
 	? ok(Number(text))
-	: fail('usage', `--history-max: "${text}" is no number of records.`, 'Give 0 to keep all, or how many are to be left.');
+	: fail('usage', `--history-max: "${text}" is not a valid number of revisions.`, 'Pass the number of revisions to keep, or 0 to keep all.');
 
-/** Reads the flags of `policyFlagsFor`; what is not given is left out. Problem `usage` for a number that is none, and for a wait for Jobs without a wait, which Helm drops without a word. */
+/**
+ * Parses the flags from `getPolicyFlags`, omitting those that were not passed. Returns a `usage` error for an invalid
+ * number, or for `--wait-for-jobs` with `hookOnly`, which Helm silently ignores.
+ */
 export const readPolicyFor = (operation: Operation, flags: FlagValues): Result<PolicyFlags> => {
 	const own: readonly PolicyName[] = settingsOf[operation];
 	const isGiven = (name: keyof typeof flagNames): boolean => own.includes(name) && flags.given(flagNames[name].slice(2));
@@ -33,7 +39,7 @@ export const readPolicyFor = (operation: Operation, flags: FlagValues): Result<P
 
 	const wait = waitStrategies.find(strategy => strategy === flags.text('wait'));
 	if (wait === 'hookOnly' && isGiven('waitForJobs') && isYes('waitForJobs')) {
-		return fail('usage', '--wait-for-jobs goes with --wait=watcher or --wait=legacy, not with hookOnly.', 'Helm would wait for no Job, and not say so.');
+		return fail('usage', '--wait-for-jobs requires --wait=watcher or --wait=legacy.', 'With --wait=hookOnly, Helm silently ignores it.');
 	}
 
 	return ok({

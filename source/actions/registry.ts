@@ -72,7 +72,7 @@ export const planAction = (session: Session, request: ActionRequest, target: Pla
 export const executeAction = (session: Session, request: ActionRequest, plan: Plan, signal: AbortSignal): Steps<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
 
 export const describeHelmRun = (plan: Plan): HelmText => findAction(plan.action)?.describePlan(plan).helm ?? {
-	step: 'Helm runs',
+	step: 'run Helm',
 	progress: 'Helm is running',
 	interruptedState: 'partly changed',
 	interruptedDetail: 'the release keeps the changes made so far',

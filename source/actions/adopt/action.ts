@@ -20,43 +20,43 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 	usage: ['adopt NAME OBJECT…', 'adopt NAMESPACE/NAME --manifest FILE', 'adopt NAME --log FILE', 'adopt NAME OBJECT… --let-go'],
 	examples: ['adopt shop/web deployment/web --dry-run'],
 	notes: [
-		'OBJECT is `Deployment.apps/NAME` or `Deployment.apps/NAMESPACE/NAME`, as every screen shows it, or `deployment/name` as kubectl has it. --manifest takes what `helm template` prints: every object in it that is there already. --log takes what Helm or a pipeline printed: the objects that were refused for "invalid ownership metadata".',
-		'An object that nobody owns gets Helm\'s label and its two annotations, and nothing else of it changes. One that another release owns is refused, with the steps by which it is moved; one that a controller owns is refused. Who wrote it before by hand no longer holds its fields in managedFields, so that the next upgrade of Helm 4 meets no conflict there.',
-		'From then on it goes when its release goes: an uninstall deletes it, and so does a rollback to a revision without it. A PersistentVolumeClaim, a Namespace or a CustomResourceDefinition is adopted with --keep alone, which puts helm.sh/resource-policy: keep on it. --keep on an object that is the release\'s already does only that.',
-		'--let-go takes the marks off. While a revision lists the object the plan stops, and says what the next upgrade does to it.',
-		'Every object is saved before it is written, and each write is held to what was shown; `helm-triage undo` puts the old values back.',
+		'OBJECT is `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME`, or `deployment/name` as in kubectl. --manifest reads `helm template` output and selects the resources that already exist. --log reads Helm or CI output and selects the resources rejected for "invalid ownership metadata".',
+		'An unowned resource gets Helm\'s ownership label and two annotations; its content does not change. A resource owned by a controller is rejected. So is one owned by another release, with instructions for moving it. Field managers from manual edits lose their fields in managedFields, so the next Helm 4 upgrade does not conflict with them.',
+		'An adopted resource is deleted by an uninstall, or by a rollback to a revision that does not include it. Adopting a PersistentVolumeClaim, Namespace or CustomResourceDefinition requires --keep, which sets helm.sh/resource-policy: keep. If the release already owns the resource, --keep only adds that annotation.',
+		'--let-go removes the ownership metadata. If a revision still includes the resource, the plan is blocked and explains what the next upgrade would do to it.',
+		'Each resource is backed up first and is written only if it has not changed since planning. `helm-triage undo` restores the previous values.',
 	],
 	flags: [
-		valued('manifest FILE', 'text', 'objects of a manifest, as helm template prints it; - is standard input'),
-		valued('log FILE', 'text', 'objects that a log says Helm refused; - is standard input'),
-		yes('keep', 'also put helm.sh/resource-policy: keep on the objects; of a manifest on claims, namespaces and definitions alone'),
-		yes('let-go', 'take the marks off instead'),
+		valued('manifest FILE', 'text', 'select the resources in helm template output; - reads standard input'),
+		valued('log FILE', 'text', 'select the resources that Helm rejected in a log; - reads standard input'),
+		yes('keep', 'also set helm.sh/resource-policy: keep; with --manifest, only on PVCs, namespaces and CRDs'),
+		yes('let-go', 'remove the ownership metadata instead'),
 	],
 	maxPositionals: Infinity,
 	key: {
 		key: 'A',
-		label: 'make a live object this release\'s: show the plan',
+		label: 'plan adopting a resource into this release',
 		hint: 'adopt',
 		opens: {
 			kind: 'prompt',
-			title: release => `Which live object is to be ${release}'s?`,
-			help: 'As Deployment.apps/NAME or deployment/name; several with a space between. The plan says whose each is now, and refuses what somebody else has.',
-			prompt: 'object:',
+			title: release => `Which resource should ${release} adopt?`,
+			help: 'Enter Deployment.apps/NAME or deployment/name, with spaces between resources. The plan shows current owners and rejects resources owned by others.',
+			prompt: 'resource:',
 		},
 	},
 	parse({positionals: objects, flags}): Result<AdoptRequest> {
 		const [manifest, log] = [flags.text('manifest'), flags.text('log')];
 		const invalid = objects.find(object => !isAddress(object));
 		if (invalid !== undefined) {
-			return fail('usage', `"${invalid}" names no object.`, 'Write Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.');
+			return fail('usage', `"${invalid}" is not a valid resource reference.`, 'Use Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.');
 		}
 
 		if (objects.length === 0 && manifest === null && log === null) {
-			return fail('usage', 'adopt needs to be told which objects.', 'Name them, or give --manifest FILE or --log FILE.');
+			return fail('usage', 'adopt requires at least one resource.', 'List the resources, or pass --manifest FILE or --log FILE.');
 		}
 
 		return manifest === '-' && log === '-'
-			? fail('usage', 'Standard input can be one file only.', 'Give the manifest or the log as a file.')
+			? fail('usage', '--manifest and --log cannot both read standard input.', 'Pass one of them as a file.')
 			: ok({kind: 'adopt', objects, manifest, log, direction: flags.yes('let-go') ? 'let-go' : 'adopt', keep: flags.yes('keep')});
 	},
 	async * plan(session, input, signal) {
@@ -70,19 +70,19 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 	},
 	execute: (session, input, signal) => executeAdopt(session, {...input, sources: input.plan.sources}, signal),
 	describe({objects, direction}, {name}) {
-		const subject = objects.length === 1 ? objects[0]! : counted(objects.length, 'object');
+		const subject = objects.length === 1 ? objects[0]! : counted(objects.length, 'resource');
 		return direction === 'adopt'
-			? {label: 'adopt', running: `Making ${subject} ${name}'s`, notStarted: `Nothing was made ${name}'s`, failed: `Not all was made ${name}'s as planned`, done: `Made ${subject} ${name}'s`}
-			: {label: 'let go', running: `Letting ${subject} go`, notStarted: 'Nothing was let go', failed: 'Not all was let go as planned', done: `Let ${subject} go`};
+			? {label: 'adopt', running: `Adopting ${subject} into ${name}`, notStarted: `Nothing was adopted into ${name}`, failed: `Adoption into ${name} did not complete as planned`, done: `Adopted ${subject} into ${name}`}
+			: {label: 'remove ownership', running: `Removing Helm ownership from ${subject}`, notStarted: 'Helm ownership was not removed', failed: 'Ownership removal did not complete as planned', done: `Removed Helm ownership from ${subject}`};
 	},
-	describePlan: ({action}) => action === 'adopt' ? {title: 'Adopt objects', confirm: 'adopt the objects'} : {title: 'Let objects go', confirm: 'let the objects go'},
+	describePlan: ({action}) => action === 'adopt' ? {title: 'Adopt resources', confirm: 'adopt the resources'} : {title: 'Remove Helm ownership', confirm: 'remove Helm ownership'},
 	toggles: ({keep, ...request}) => request.direction === 'let-go'
 		? []
 		: [{
 			verb: 'keep-history',
 			request: {...request, keep: !keep},
 			hint: keep ? 'without keep' : 'with keep',
-			label: keep ? 'rehearse again without the policy to keep' : 'rehearse again with the policy to keep the objects at an uninstall (--keep)',
-			message: keep ? 'Rehearsed again: an uninstall takes the objects along.' : 'Rehearsed again with --keep: an uninstall leaves the objects.',
+			label: keep ? 'plan again without --keep' : 'plan again, keeping the resources on uninstall (--keep)',
+			message: keep ? 'Planned without --keep: an uninstall deletes the resources.' : 'Planned with --keep: an uninstall keeps the resources.',
 		}],
 };

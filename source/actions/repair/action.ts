@@ -9,21 +9,19 @@ import type {Action} from '../action.ts';
 type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairChoice};
 
 const labels: Readonly<Record<FixCode, string>> = {
-	labels: 'label and body', deployed: 'one deployed', apis: 'map versions', keep: 'keep objects', aside: 'set aside', 'hook-jobs': 'hook jobs', finalizer: 'finalizer', prune: 'prune',
+	labels: 'sync labels', deployed: 'keep one deployed', apis: 'map API versions', keep: 'keep resources', aside: 'remove record', 'hook-jobs': 'delete hook Jobs', finalizer: 'finalizer', prune: 'prune',
 };
 
-/** What a repair needs to know beyond its code. */
 const choiceFlags: readonly Flag[] = [
 	{...choice('fix', fixCodes, 'what to repair'), value: 'CODE'},
-	valued('record REVISION', 'text', 'a record by its revision or by its object\'s name: the one to set aside, to keep deployed, or to bring in line'),
-	choice('believe', ['body', 'label'], 'which side of a record is right, for --fix labels'),
-	valued('object ADDRESS', 'list', 'an object, as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; may be given more than once'),
-	valued('finalizer NAME', 'text', 'a finalizer of that object, for --fix finalizer'),
-	yes('in-place', 'map versions in the record that stores them instead of in a new revision, for --fix apis'),
-	valued('keep N', 'text', 'how many revisions stay, for --fix prune'),
+	valued('record REVISION', 'text', 'revision or name of the release record to remove, keep deployed or correct'),
+	choice('believe', ['body', 'label'], 'which part of the record to trust, for --fix labels'),
+	valued('object ADDRESS', 'list', 'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; repeatable'),
+	valued('finalizer NAME', 'text', 'finalizer to remove, for --fix finalizer'),
+	yes('in-place', 'edit the existing record instead of creating a revision, for --fix apis'),
+	valued('keep N', 'text', 'number of revisions to keep, for --fix prune'),
 ];
 
-/** Which flags mean something to which repair. */
 const meant: Readonly<Record<FixCode, readonly string[]>> = {
 	labels: ['record', 'believe'],
 	deployed: ['record'],
@@ -43,15 +41,15 @@ const limitOf = (text: string | null): Result<number | null> => {
 	}
 
 	const limit = Number(text);
-	return /^\d{1,6}$/v.test(text) && limit > 0 ? ok(limit) : fail('usage', `"${text}" is no number of revisions to keep.`, 'Give a whole number from 1 on: --keep 10.');
+	return /^\d{1,6}$/v.test(text) && limit > 0 ? ok(limit) : fail('usage', `"${text}" is not a valid number of revisions to keep.`, 'Pass a positive integer, such as --keep 10.');
 };
 
-/** Reads which repair is wanted; null without `--fix`. Problem `usage`: a flag that means nothing to this repair, or one that it lacks. */
+/** Returns null without `--fix`, and a `usage` error if a flag is missing or does not apply to the selected repair. */
 const readChoice = (flags: FlagValues): Result<RepairChoice | null> => {
 	const fix = fixCodes.find(code => code === flags.text('fix')) ?? null;
 	const stray = given.find(name => flags.given(name) && (fix === null || !meant[fix].includes(name)));
 	if (stray !== undefined) {
-		return fail('usage', fix === null ? `--${stray} goes with --fix.` : `--${stray} means nothing to --fix ${fix}.`, 'helm-triage repair --help says which flags go together.');
+		return fail('usage', fix === null ? `--${stray} requires --fix.` : `--${stray} does not apply to --fix ${fix}.`, 'See `helm-triage repair --help` for the flags of each repair.');
 	}
 
 	if (fix === null) {
@@ -59,7 +57,7 @@ const readChoice = (flags: FlagValues): Result<RepairChoice | null> => {
 	}
 
 	if (fix === 'apis' && flags.given('record') && !flags.yes('in-place')) {
-		return fail('usage', '--record goes with --in-place: a new revision is always made from the deployed one.', 'Pass --in-place too, or leave --record out.');
+		return fail('usage', '--record requires --in-place, because a new revision is always based on the deployed one.', 'Add --in-place or remove --record.');
 	}
 
 	const limit = limitOf(flags.text('keep'));
@@ -68,7 +66,7 @@ const readChoice = (flags: FlagValues): Result<RepairChoice | null> => {
 	}
 
 	return fix === 'prune' && limit.value === null
-		? fail('usage', '--fix prune needs the number of revisions that stay.', 'Pass --keep N; Helm itself keeps 10.')
+		? fail('usage', '--fix prune requires the number of revisions to keep.', 'Pass --keep N. Helm\'s default is 10.')
 		: ok({
 			fix,
 			record: flags.text('record'),
@@ -86,13 +84,13 @@ export const repair: Action<RepairRequest> = {
 	usage: ['repair NAME', 'repair NAMESPACE/NAME --fix labels'],
 	examples: ['repair shop/web', 'repair shop/web --fix prune --keep 10'],
 	notes: [
-		'Without --fix it lists what can be repaired, with what was seen, and changes nothing. With it the plan is shown first, every record of the release is saved before the first write, and each write is held to the state that was shown; `helm-triage undo` puts the records back.',
-		'`--fix labels` brings labels and body of a record together. `--fix deployed` leaves one revision deployed and calls the others superseded. `--fix apis` maps what the API server serves no more to what it serves, hooks too, in a new revision or with --in-place where it stands. `--fix keep --object ADDRESS` has an uninstall leave an object. `--fix aside` takes away a record that Helm cannot read, a copy, or one that belongs elsewhere. `--fix prune --keep N` takes old revisions away: never the newest, a deployed one, what a rollback goes to, or one of the three newest that completed.',
-		'`--fix hook-jobs` deletes ended Jobs that hooks left behind, after their logs were saved. `--fix finalizer --object ADDRESS --finalizer NAME` takes one finalizer off an object that is being deleted, when its controller is shown gone.',
-		'A lock whose client may live stops every repair; --client-dead REASON is your word that it does not.',
+		'Without --fix, lists the available repairs with evidence and changes nothing. With --fix, shows the plan, backs up all release records, and writes only if nothing has changed since planning. `helm-triage undo` restores the records.',
+		'`--fix labels` makes a record\'s labels and body match. `--fix deployed` keeps one revision deployed and marks the others superseded. `--fix apis` replaces removed API versions in the manifest and hooks, in a new revision or, with --in-place, in the existing record. `--fix keep --object ADDRESS` protects a resource from uninstall. `--fix aside` backs up and deletes an unreadable, duplicate or misplaced record. `--fix prune --keep N` deletes old revisions, except the latest, deployed revisions, the rollback target and the last three successful ones.',
+		'`--fix hook-jobs` saves the logs of finished hook Jobs and deletes the Jobs. `--fix finalizer --object ADDRESS --finalizer NAME` removes a finalizer from a terminating resource if there is evidence that its controller is gone.',
+		'Repairs are blocked while the Helm client that locked the release may still be running. Pass --client-dead REASON to confirm that it has stopped.',
 	],
 	flags: choiceFlags,
-	key: {key: 'X', label: 'what can be repaired in the records', hint: 'repair', opens: {kind: 'screen', screen: 'repairs'}},
+	key: {key: 'X', label: 'list repairs for the release records', hint: 'repair', opens: {kind: 'screen', screen: 'repairs'}},
 	parse({flags}): Result<RepairRequest | null> {
 		const parsed = readChoice(flags);
 		return parsed.ok ? ok(parsed.value === null ? null : {kind: 'repair', choice: parsed.value}) : parsed;
@@ -102,15 +100,15 @@ export const repair: Action<RepairRequest> = {
 	describe: ({choice: {fix}}, {name}) => ({
 		label: `repair: ${labels[fix]}`,
 		running: `Repairing the records of ${name}`,
-		notStarted: `The records of ${name} were not touched`,
+		notStarted: `The records of ${name} were not changed`,
 		failed: `The records of ${name} were not repaired as planned`,
 		done: `Repaired the records of ${name}`,
 	}),
 	describePlan({from, steps}) {
 		const isLive = steps.some(({patch}) => patch?.subject === 'object');
 		return {
-			title: `Repair ${isLive ? 'live objects' : 'the records'}${from === null ? '' : `, revision ${from}`}`,
-			confirm: isLive ? 'write the objects' : 'write the records',
+			title: `Repair ${isLive ? 'live resources' : 'release records'}${from === null ? '' : `, revision ${from}`}`,
+			confirm: isLive ? 'update the resources' : 'update the records',
 		};
 	},
 };

@@ -22,17 +22,17 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	usage: ['rollback NAME [REVISION]', 'rollback NAMESPACE/NAME [REVISION]', 'rollback NAME@REVISION'],
 	examples: ['rollback shop/web --dry-run', 'rollback shop/web 4'],
 	notes: [
-		'Without a revision it goes to the newest that completed, never simply to the one before. The plan is printed first; nothing is run before the release\'s name is typed, and the context\'s where it looks like production.',
-		'In a script: `--dry-run -o json` gives the plan with its digest, `--confirm NAME --digest DIGEST` runs it, held to that digest. Records, cluster and objects that moved in between end it with exit code 7.',
-		'The rehearsal compares with live objects, field by field, and asks the API server by dry runs that store nothing. `helm rollback --dry-run` is no such thing: it compares nothing and says that all went well.',
-		'Every record of the release is saved before Helm runs. Helm keeps running when the terminal is lost.',
-		'Several releases at once, in the order of their dependencies: `group rollback`.',
+		'The default target is the last successful revision, which is not always the previous one. The plan is printed first. Nothing runs until you type the release name, and also the context name if it looks like production.',
+		'In scripts, `--dry-run -o json` prints the plan and its digest, and `--confirm NAME --digest DIGEST` runs exactly that plan. If the cluster, release records or resources changed in between, the exit code is 7.',
+		'Preflight compares the target with live resources field by field and validates it with server-side dry runs. `helm rollback --dry-run` reports success without comparing anything.',
+		'All release records are backed up before Helm runs. Helm keeps running if the terminal disconnects.',
+		'To roll back several releases in dependency order, use `group rollback`.',
 		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
 	flags: [valued('revision N', 'text', 'the revision to roll back to'), ...policyFlagsFor('rollback')],
 	target: 'revision',
 	maxPositionals: 1,
-	key: {key: 'R', label: 'roll back: rehearse it and show the plan', hint: 'roll back', opens: {kind: 'plan', request: {kind: 'rollback', to: null}}},
+	key: {key: 'R', label: 'plan a rollback', hint: 'roll back', opens: {kind: 'plan', request: {kind: 'rollback', to: null}}},
 	group: {
 		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
 		flags: policyFlagsFor('rollback'),
@@ -46,7 +46,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		}
 
 		if (revision !== null && to.value !== revision) {
-			return fail('usage', `Two different revisions were given: ${revision} and ${to.value}.`, 'Give the revision once.');
+			return fail('usage', `Two different revisions were given: ${revision} and ${to.value}.`, 'Specify the revision only once.');
 		}
 
 		const policy = readPolicyFor('rollback', flags);
@@ -56,35 +56,35 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	execute: executeRollback,
 	describe({force = false, ...request}, {name, to}) {
 		const revision = to ?? request.to;
-		const target = revision === null ? '' : ` to ${revision}`;
+		const target = revision === null ? '' : ` to revision ${revision}`;
 		return {
-			label: `roll back${target}${force ? ' by force' : ''}`,
-			running: `Rolling ${name} back${target}`,
+			label: `roll back${target}${force ? ' (forced)' : ''}`,
+			running: `Rolling back ${name}${target}`,
 			notStarted: `The rollback of ${name}${target} was not started`,
 			failed: `The rollback of ${name}${target} did not succeed`,
-			done: `Rolled ${name} back${target}`,
+			done: `Rolled back ${name}${target}`,
 		};
 	},
 	describePlan({release, from, to}) {
-		const origin = from === null ? '' : `from ${from} `;
+		const origin = from === null ? '' : `from revision ${from} `;
 		return {
-			title: `Roll back ${origin}to ${to}`,
-			confirm: `roll back to ${to}`,
-			heading: `${origin}back to ${to}`,
+			title: `Roll back ${origin}to revision ${to}`,
+			confirm: `roll back to revision ${to}`,
+			heading: `roll back ${from === null ? 'to revision' : `revision ${from} to`} ${to}`,
 			helm: {
-				step: 'Helm rolls back',
-				progress: `Helm is rolling ${release.name} back to ${to}`,
+				step: 'run helm rollback',
+				progress: `Helm is rolling back ${release.name} to revision ${to}`,
 				interruptedState: 'locked (pending-rollback)',
-				interruptedDetail: 'the new revision then stays pending-rollback and locks the release until the next rollback',
+				interruptedDetail: 'the new revision will stay pending-rollback and lock the release until the next rollback',
 			},
 		};
 	},
 	toggles: ({force = false, ...request}, blockers) => [{
 		verb: 'force',
 		request: {...request, force: !force},
-		hint: force ? 'without force' : 'take by force',
-		label: force ? 'rehearse without --force-conflicts again' : 'rehearse again with fields of others taken (--force-conflicts)',
-		message: force ? 'Rehearsed again: fields of others are not taken.' : 'Rehearsed again with --force-conflicts: each field that it takes is named.',
-		unavailable: force || blockers.some(({code}) => code === 'conflict') ? null : 'no field of somebody else stops the plan',
+		hint: force ? 'without force' : 'force conflicts',
+		label: force ? 'plan again without --force-conflicts' : 'plan again, taking over conflicting fields (--force-conflicts)',
+		message: force ? 'Planned without --force-conflicts: other managers keep their fields.' : 'Planned with --force-conflicts: the plan lists each field taken over.',
+		unavailable: force || blockers.some(({code}) => code === 'conflict') ? null : 'no field manager conflict blocks the plan',
 	}],
 };

@@ -11,26 +11,26 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 	usage: ['undo', 'undo BACKUP'],
 	examples: ['undo'],
 	notes: [
-		'Without a backup it lists them, the newest first. Every action saves all records of its release before it changes one.',
-		'A record is put back byte for byte, only while it is as helm-triage left it and no newer revision exists. Nothing takes back what Helm applied: from a rollback the only way is forward.',
+		'Without BACKUP, lists the backups, newest first. Every action backs up all records of a release before changing any.',
+		'A record is restored byte for byte, and only if it has not changed since helm-triage wrote it and no newer revision exists. Changes that Helm applied cannot be undone: reverting a rollback takes another rollback or an upgrade.',
 	],
 	flags: [],
 	target: 'none',
 	maxPositionals: 1,
-	key: {key: 'Z', label: 'put back what helm-triage wrote: the saved records of a release', hint: 'undo', opens: {kind: 'screen', screen: 'backups'}},
+	key: {key: 'Z', label: 'restore release records from a backup', hint: 'undo', opens: {kind: 'screen', screen: 'backups'}},
 	parse: ({positionals: [backup]}): Result<UndoRequest | null> => ok(backup === undefined ? null : {kind: 'undo', backup}),
 	plan: (session, {backup, acknowledge}, signal) => rehearseUndo(session, {id: backup, acknowledge}, signal),
 	execute: (session, {backup, plan}, signal) => executeUndo(session, {id: backup, plan}, signal),
 	describe: (_, {name}) => ({
-		label: 'put back',
-		running: `Putting back what was saved of ${name}`,
-		notStarted: `Nothing of ${name} was put back`,
-		failed: `Not all of ${name} was put back as planned`,
-		done: `Put back what was saved of ${name}`,
+		label: 'restore',
+		running: `Restoring ${name} from backup`,
+		notStarted: `Nothing was restored for ${name}`,
+		failed: `The restore of ${name} did not complete as planned`,
+		done: `Restored ${name} from backup`,
 	}),
 	describePlan({steps}) {
 		const patches = steps.flatMap(({patch}) => patch ?? []);
-		const noun = patches.some(({subject}) => subject === 'object') ? 'object' : 'record';
-		return {title: `Put back ${patches.length === 1 ? `one ${noun}` : `the ${noun}s`}`, confirm: 'put the records back'};
+		const noun = patches.some(({subject}) => subject === 'object') ? 'resource' : 'record';
+		return {title: `Restore ${patches.length === 1 ? `one ${noun}` : `the ${noun}s`}`, confirm: 'restore the backup'};
 	},
 };

@@ -18,7 +18,7 @@ type UninstallRequest = {
 };
 
 const helmFlags: readonly Flag[] = [
-	yes('keep-history', 'keep the records, the newest of them uninstalled: a rollback brings the release back, and its name stays in use'),
+	yes('keep-history', 'keep the release history, so the release can be rolled back and its name stays in use'),
 	...policyFlagsFor('uninstall'),
 ];
 
@@ -28,15 +28,15 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | BringBackPlan> 
 	usage: ['uninstall NAME', 'uninstall NAMESPACE/NAME --keep-history', 'uninstall NAME --bring-back'],
 	examples: ['uninstall shop/web --keep-history --dry-run'],
 	notes: [
-		'Helm deletes the objects of the newest revision that it can read, and all records. Objects whose stored manifest says helm.sh/resource-policy: keep stay, and so do definitions of crds/, claims of StatefulSet templates and most objects of hooks. Claims, namespaces and definitions in the manifest go with what is in them: each is a stop until it is acknowledged.',
-		'Helm before 4.3 deletes by name, also what belongs to another release by now; the plan stops for that. An object whose finalizer nobody handles stays, being deleted, and the records are gone all the same; the plan names it before, the check names it after.',
-		'It does not wait by itself: when a wait runs out, Helm fails and forgets the release. The check at the end looks for what was deleted, for a minute at most, and exits 9 where something is left that nobody has accepted.',
-		'An uninstall that did not end leaves the release `uninstalling`; the same command goes on with it. `--bring-back` marks it deployed again, as long as every object is still there: it writes the record alone. Where something is missing, a rollback makes it anew.',
-		'Without --keep-history the records go. They are saved before, and `undo` puts them back, without the objects; a rollback to the newest of them makes the objects anew, data of claims excepted.',
-		'Several releases at once, those first that need others: `group uninstall`.',
+		'Helm deletes the resources of the latest readable revision and all release records. It keeps resources with helm.sh/resource-policy: keep in the stored manifest, CRDs from crds/, PVCs from StatefulSet templates and most hook resources. PVCs, namespaces and CRDs in the manifest are deleted with their contents, so each blocks the plan until acknowledged.',
+		'Helm before 4.3 deletes resources by name, even if another release now owns them; this blocks the plan. A resource with an unhandled finalizer stays Terminating although the records are deleted. Both the plan and the final check report it.',
+		'Helm does not wait by default, because on a timeout it fails and still deletes the release records. The final check waits up to a minute for the resources to disappear, and exits with code 9 if any remain that were not acknowledged.',
+		'An interrupted uninstall leaves the release `uninstalling`; run the command again to finish it. If all resources still exist, `--bring-back` marks the release deployed again by updating only its record. If some are missing, roll back to recreate them.',
+		'Without --keep-history, the records are backed up and deleted. `undo` restores the records but not the resources. A rollback to the latest revision then recreates the resources, but not PVC data.',
+		'To uninstall several releases, dependents first, use `group uninstall`.',
 	],
-	flags: [yes('bring-back', 'take back an uninstall that did not end, where every object is still there'), ...helmFlags],
-	key: {key: 'D', label: 'uninstall: rehearse it and show the plan', hint: 'uninstall', opens: {kind: 'plan', request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}}},
+	flags: [yes('bring-back', 'revert an unfinished uninstall if all resources still exist'), ...helmFlags],
+	key: {key: 'D', label: 'plan an uninstall', hint: 'uninstall', opens: {kind: 'plan', request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}}},
 	group: {
 		verb: {base: 'uninstall', progressive: 'uninstalling', past: 'uninstalled'},
 		removesRelease: true,
@@ -53,38 +53,38 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | BringBackPlan> 
 		const bringBack = flags.yes('bring-back');
 		const keepHistory = flags.yes('keep-history');
 		return bringBack && (keepHistory || Object.keys(policy.value).length > 0)
-			? fail('usage', '--bring-back runs no Helm: flags that say how Helm is run do not go with it.', 'Give --bring-back alone, or leave it out to uninstall.')
+			? fail('usage', '--bring-back does not run Helm, so it cannot be combined with Helm flags.', 'Pass --bring-back alone, or omit it to uninstall.')
 			: ok({kind: 'uninstall', keepHistory, bringBack, flags: policy.value});
 	},
 	plan: (session, input, signal) => (input.bringBack ? rehearseBringBack : rehearseUninstall)(session, input, signal),
 	execute: (session, {plan}, signal) => isBringBack(plan) ? executeBringBack(session, {plan}, signal) : executeUninstall(session, {plan}, signal),
 	describe: ({bringBack, keepHistory}, {name}) => bringBack
 		? {
-			label: 'bring back',
-			running: `Bringing ${name} back`,
-			notStarted: `${name} was not brought back: nothing was written`,
-			failed: `${name} was not brought back as planned`,
-			done: `Brought ${name} back`,
+			label: 'revert uninstall',
+			running: `Reverting the uninstall of ${name}`,
+			notStarted: `The uninstall of ${name} was not reverted: nothing was written`,
+			failed: `The uninstall of ${name} was not reverted as planned`,
+			done: `Reverted the uninstall of ${name}`,
 		}
 		: {
-			label: `uninstall${keepHistory ? ', history kept' : ''}`,
+			label: `uninstall${keepHistory ? ', keep history' : ''}`,
 			running: `Uninstalling ${name}`,
 			notStarted: `The uninstall of ${name} was not started`,
-			failed: `The uninstall of ${name} did not end as planned`,
-			done: `Uninstalled ${name}${keepHistory ? ', its history is kept' : ''}`,
+			failed: `The uninstall of ${name} did not complete as planned`,
+			done: `Uninstalled ${name}${keepHistory ? ' and kept its history' : ''}`,
 		},
 	describePlan(plan) {
 		const revision = plan.from === null ? 'revision' : `revision ${plan.from}`;
 		return isBringBack(plan)
-			? {title: `Take back the uninstall of ${revision}`, confirm: 'write the records'}
+			? {title: `Revert the uninstall of ${revision}`, confirm: 'update the records'}
 			: {
-				title: `Uninstall, from ${revision}`,
+				title: `Uninstall at ${revision}`,
 				confirm: 'uninstall it',
 				helm: {
-					step: 'Helm uninstalls',
+					step: 'run helm uninstall',
 					progress: `Helm is uninstalling ${plan.release.name}`,
-					interruptedState: 'uninstalling, with a part of its objects gone',
-					interruptedDetail: 'the newest revision then stays uninstalling, with what was not deleted yet still there',
+					interruptedState: 'uninstalling, with some of its resources deleted',
+					interruptedDetail: 'the latest revision will stay uninstalling, and the remaining resources will not be deleted',
 				},
 			};
 	},
@@ -94,7 +94,7 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | BringBackPlan> 
 			verb: 'keep-history',
 			request: {...request, keepHistory: !keepHistory},
 			hint: keepHistory ? 'drop history' : 'keep history',
-			label: keepHistory ? 'rehearse again with the records taken away' : 'rehearse again with the records kept (--keep-history)',
-			message: keepHistory ? 'Rehearsed again: the records go.' : 'Rehearsed again with --keep-history: the records stay.',
+			label: keepHistory ? 'plan again without --keep-history' : 'plan again, keeping the release records (--keep-history)',
+			message: keepHistory ? 'Planned without --keep-history: the records will be deleted.' : 'Planned with --keep-history: the records will be kept.',
 		}],
 };

@@ -10,7 +10,7 @@ type UnlockRequest = {readonly kind: 'unlock'; readonly way: UnlockWay};
 
 export const unlockStrategies = ['rollback', 'failed', 'deployed', 'aside'] as const;
 
-const labels: Readonly<Record<UnlockWay, string>> = {failed: 'mark failed', deployed: 'complete', aside: 'set aside'};
+const labels: Readonly<Record<UnlockWay, string>> = {failed: 'mark failed', deployed: 'mark deployed', aside: 'remove record'};
 
 export const unlock: Action<UnlockRequest> = {
 	name: 'unlock',
@@ -18,13 +18,13 @@ export const unlock: Action<UnlockRequest> = {
 	usage: ['unlock NAME', 'unlock NAMESPACE/NAME --to failed'],
 	examples: ['unlock shop/web', 'unlock shop/web --to failed'],
 	notes: [
-		'Without --to it shows who may hold the lock and what each way out does, and changes nothing.',
-		'`--to rollback` rolls back to the newest revision that completed, by Helm. `--to failed` marks the pending record failed, `--to deployed` marks it deployed and the one before superseded, `--to aside` takes it away: each changes records alone, body and label together, held to the state that was shown, after all records of the release were saved.',
-		'A lock whose client may live stops every way; --client-dead REASON is your word that it does not. Afterwards the records are watched for a late write of that client.',
+		'Without --to, shows which client may hold the lock and what each strategy does, and changes nothing.',
+		'`--to rollback` runs Helm to roll back to the last successful revision. `--to failed` marks the pending revision failed. `--to deployed` marks it deployed and the previous one superseded. `--to aside` deletes its record. These three change only release records, body and labels together, after a backup and only if nothing has changed since planning.',
+		'Every strategy is blocked while the Helm client that locked the release may still be running. Pass --client-dead REASON to confirm that it has stopped.',
 		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
-	flags: [{...choice('to', unlockStrategies, 'the way out: rollback, failed, deployed or aside'), value: 'WAY'}],
-	key: {key: 'U', label: 'end the lock without Helm: show the plan', hint: 'unlock', opens: {kind: 'suggestion', unavailable: 'nothing speaks for ending a lock here without Helm'}},
+	flags: [{...choice('to', unlockStrategies, 'unlock strategy: rollback, failed, deployed or aside'), value: 'STRATEGY'}],
+	key: {key: 'U', label: 'plan an unlock without running Helm', hint: 'unlock', opens: {kind: 'suggestion', unavailable: 'unlocking without Helm is not recommended for this release'}},
 	parse({flags}): Result<UnlockRequest | RollbackRequest | null> {
 		const way = unlockStrategies.find(strategy => strategy === flags.text('to'));
 		return way === undefined ? ok(null) : ok(way === 'rollback' ? {kind: 'rollback', to: null} : {kind: 'unlock', way});
@@ -33,10 +33,10 @@ export const unlock: Action<UnlockRequest> = {
 	execute: executeUnlock,
 	describe: ({way}, {name}) => ({
 		label: labels[way],
-		running: `Ending the lock of ${name}: ${labels[way]}`,
-		notStarted: `The lock of ${name} was not touched`,
-		failed: `The lock of ${name} was not ended as planned`,
-		done: `Ended the lock of ${name}: ${labels[way]}`,
+		running: `Unlocking ${name}: ${labels[way]}`,
+		notStarted: `The unlock of ${name} was not started`,
+		failed: `The unlock of ${name} did not complete as planned`,
+		done: `Unlocked ${name}: ${labels[way]}`,
 	}),
-	describePlan: ({from}) => ({title: `End the lock of revision${from === null ? '' : ` ${from}`}`, confirm: 'write the records'}),
+	describePlan: ({from}) => ({title: `Unlock revision${from === null ? '' : ` ${from}`}`, confirm: 'update the records'}),
 };
