@@ -16,13 +16,16 @@ import {
 
 const holdsNone = (label: string, kind: string, namespace: string | null): Problem => fail(
 	'not-found',
-	`${label} holds no ${kind}${namespace === null ? '' : ` of namespace ${namespace}`}, so nobody can tell what there is of that kind.`,
-	`Save it there too: kubectl get ${kind.toLowerCase()}${namespace === null ? '' : ` -n ${namespace}`} -o yaml.`,
+	`${label} contains no ${kind} resources${namespace === null ? '' : ` in namespace ${namespace}`}, so their state is unknown.`,
+	`Add them to the dump: kubectl get ${kind.toLowerCase()}${namespace === null ? '' : ` -n ${namespace}`} -o yaml.`,
 ).problem;
 
 type ByName = ReadonlyMap<string | null, readonly HeldObject[]>;
 
-/** Finds the objects of a target's kind and namespace, by name. What is held is gone through once for each kind and namespace: a manifest may name hundreds of them. */
+/**
+ * Returns a lookup of the resources that share a target's kind and namespace. Results are cached because a manifest may
+ * list hundreds of resources.
+ */
 const finder = (held: readonly HeldObject[]): ((target: ObjectName) => ByName) => {
 	const found = new Map<string, ByName>();
 	return target => {
@@ -33,10 +36,9 @@ const finder = (held: readonly HeldObject[]): ((target: ObjectName) => ByName) =
 	};
 };
 
-/** Objects that are looked up before whoever else waits has a turn: a folder may hold thousands, in files that are read already. */
+/** Lookups between yields to the event loop. Thousands of lookups in cached files would otherwise block it. */
 const batchSize = 64;
 
-/** Answers for each of many, some at a time. */
 const inBatches = async <In, Out>(items: readonly In[], answer: (item: In) => Promise<Out>): Promise<readonly Out[]> => {
 	const answers: Out[] = [];
 	for (let from = 0; from < items.length; from += batchSize) {
@@ -49,7 +51,6 @@ const inBatches = async <In, Out>(items: readonly In[], answer: (item: In) => Pr
 	return answers;
 };
 
-/** One object among those of its kind and namespace. */
 const find = async (index: FolderIndex, alike: ByName, target: ObjectName, signal: AbortSignal): Promise<Result<LiveAnswer>> => {
 	const best = bestCopy(alike.get(target.name) ?? [], target);
 	if (best === null) {
@@ -61,10 +62,10 @@ const find = async (index: FolderIndex, alike: ByName, target: ObjectName, signa
 };
 
 /**
-What stands beside the records in a folder, a file or standard input, as the cluster that it was saved from.
-
-A folder knows what it holds: it has no discovery, no identity, no logs, and nothing to try an apply on. An object that is not in it is absent only where it holds others of that kind and namespace. `namespace` is where a namespaced object without a namespace is looked for.
-*/
+ * Presents the resources dumped to a folder, a file or standard input as a read-only cluster.
+ * Discovery, identity, logs and dry runs are unavailable. A missing resource counts as absent only if the dump contains
+ * others of the same kind and namespace. `namespace` is the default for namespaced resources that specify none.
+ */
 export const createDirectoryCluster = (index: FolderIndex, namespace: string): Cluster => {
 	const {label} = index;
 	const placed = (target: ObjectName): ObjectName => ({...target, namespace: target.namespace ?? namespace});
@@ -88,7 +89,7 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 				namespace,
 				uid: null,
 			}),
-		discover: async () => fail('not-found', `${label} does not hold what the API server serves.`, 'Ask the cluster itself, without --from.'),
+		discover: async () => fail('not-found', `${label} contains no API discovery data.`, 'Run without --from to query the cluster.'),
 		async look(target, signal) {
 			const [answer] = await read([target], signal);
 			if (!answer!.ok) {
@@ -114,7 +115,7 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 			const labels = labelSelector(query.labelSelector);
 			const fields = fieldSelector(query.fieldSelector);
 			if (labels === null || fields === null) {
-				return fail('server-error', `${labels === null ? query.labelSelector : query.fieldSelector} is no selector.`);
+				return fail('server-error', `${labels === null ? query.labelSelector : query.fieldSelector} is not a valid selector.`);
 			}
 
 			const held = await heldObjects(index, signal);
@@ -141,9 +142,9 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 
 			return ok(found.slice(0, query.limit ?? undefined));
 		},
-		dryRunApply: async () => fail('usage', `${label} was read from files: there is no API server to try an apply on.`, 'Ask the cluster itself, without --from.'),
-		log: async () => fail('not-found', `${label} holds no logs.`),
-		may: async () => fail('not-found', `${label} does not say who may do what.`, 'Ask the cluster itself, without --from.'),
-		whoAmI: async () => fail('not-found', `${label} knows no persons.`),
+		dryRunApply: async () => fail('usage', `${label} was read from files, so a server-side dry run is not possible.`, 'Run without --from to query the cluster.'),
+		log: async () => fail('not-found', `${label} contains no logs.`),
+		may: async () => fail('not-found', `RBAC permissions cannot be checked from ${label}.`, 'Run without --from to query the cluster.'),
+		whoAmI: async () => fail('not-found', `${label} contains no user identity.`),
 	};
 };

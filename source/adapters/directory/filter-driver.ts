@@ -1,6 +1,6 @@
 import type {LedgerStore} from '../../ports/ledger-store.ts';
 
-/** The same store, without the records of the other driver. */
+/** Wraps a store so that it lists only the records of one storage driver. */
 export const filterDriver = (store: LedgerStore, driver: 'secret' | 'configmap'): LedgerStore => {
 	const keep = <T extends {readonly objects: ReadonlyArray<{readonly driver: string}>}>(listing: T): T => ({...listing, objects: listing.objects.filter(object => object.driver === driver)});
 	return {

@@ -8,14 +8,14 @@ import type {Parsed} from './parse-file.ts';
 import type {Source} from './source.ts';
 import type {FoundFile, Walked} from './walk.ts';
 
-/** An object beside the records, by its name. Its content stays in the file. */
+/** Identifies a resource that is not a release record. Its content is read from the file on demand. */
 export type OtherName = Omit<OtherObject, 'value'> & {
 	readonly resourceVersion: string | null;
-	/** Its place among the other objects of its file. */
+	/** The index into the parsed file's `others`. */
 	readonly position: number;
 };
 
-/** What is kept of a file: metadata, not payloads. */
+/** The cached metadata of a file, without payloads. */
 export type IndexedFile = Pick<Parsed, 'notes' | 'isSkipped'> & {
 	readonly file: FoundFile;
 	readonly objects: readonly StoredObject[];
@@ -24,17 +24,17 @@ export type IndexedFile = Pick<Parsed, 'notes' | 'isSkipped'> & {
 	readonly problems: readonly Problem[];
 };
 
-/** What a folder, a file or standard input holds, kept as long as the files do not change. */
+/** An index of a folder, a file or standard input. Entries are cached until their file changes. */
 export type FolderIndex = {
-	/** How messages call it. */
+	/** The name used in messages. */
 	readonly label: string;
-	/** Goes through all files as they are now, some at a time; what cannot be read is a problem. It ends early when the signal aborts. */
+	/** Yields the current files in batches, with an error for each unreadable entry. Stops when the signal aborts. */
 	readonly walk: (signal: AbortSignal) => AsyncGenerator<ReadonlyArray<IndexedFile | Problem>, void, void>;
-	/** The content of one file. Problems: those of reading it. */
+	/** Parses one file. Fails only if the file cannot be read. */
 	readonly parse: (file: FoundFile, signal: AbortSignal) => Promise<Result<Parsed>>;
 };
 
-/** Files that are read together, and between two reports of progress. */
+/** The number of files read concurrently between progress reports. */
 const batchSize = 64;
 
 async function * batches(walk: AsyncIterable<Walked>): AsyncGenerator<readonly Walked[], void, void> {
@@ -72,7 +72,7 @@ const indexed = (file: FoundFile, {records, others, problems, notes, isSkipped}:
 
 const nothing: Parsed = {records: [], others: [], problems: [], notes: [], isSkipped: false};
 
-/** Makes the index of a source; nothing is read yet. Files are read once and again when they changed. */
+/** Creates a lazy index. A file is indexed again only if it has changed. */
 export const createFolderIndex = (source: Source): FolderIndex => {
 	const parsedFiles = createParsedFiles(source);
 	const index = new Map<string, IndexedFile>();

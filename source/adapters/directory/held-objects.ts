@@ -7,10 +7,10 @@ import type {JsonValue} from '../../core/record/types.ts';
 import type {FolderIndex, OtherName} from './folder-index.ts';
 import type {FoundFile} from './walk.ts';
 
-/** An object of a folder, by its name, and the file that it stands in. */
+/** A resource's index entry and the file that contains it. */
 export type HeldObject = {readonly name: OtherName; readonly file: FoundFile};
 
-/** The objects beside the records that a folder holds now. Problem `interrupted`. */
+/** Lists the resources in a dump, excluding release records. Errors: `interrupted`. */
 export const heldObjects = async (index: FolderIndex, signal: AbortSignal): Promise<Result<readonly HeldObject[]>> => {
 	const held: HeldObject[] = [];
 	for await (const batch of index.walk(signal)) {
@@ -22,20 +22,23 @@ export const heldObjects = async (index: FolderIndex, signal: AbortSignal): Prom
 
 type Kind = Pick<ObjectName, 'apiVersion' | 'kind'>;
 
-/** Whether an object is of a kind, whatever its version. One that does not say its apiVersion is taken by its kind. */
+/** Matches group and kind in any version. A resource without an apiVersion is matched by kind alone. */
 const isOfKind = ({name}: HeldObject, {apiVersion, kind}: Kind): boolean => name.kind === kind && name.name !== null && (name.apiVersion === null || groupOf(name.apiVersion) === groupOf(apiVersion));
 
 /**
-The objects of a kind in a namespace; namespace null is all of them.
-
-Without discovery nobody knows where a custom resource belongs, and people take namespaces out of what they save: an object that names none is in each.
-*/
+ * Selects the resources of a kind in a namespace, or in all namespaces if it is null.
+ * A resource without a namespace matches every namespace, because the scope of custom resources is unknown without
+ * discovery and users often strip namespaces from dumps.
+ */
 export const ofKind = (held: readonly HeldObject[], kind: Kind, namespace: string | null): readonly HeldObject[] => {
 	const within = isNamespaced(kind.apiVersion, kind.kind, null) ? namespace : null;
 	return held.filter(object => isOfKind(object, kind) && (within === null || object.name.namespace === null || object.name.namespace === within));
 };
 
-/** The one of several files' copies that says most: in the right namespace, in the version asked for, the newest, the last. */
+/**
+ * Chooses among duplicates by matching namespace, then matching API version, then highest resourceVersion, then last
+ * position.
+ */
 export const bestCopy = (copies: readonly HeldObject[], {apiVersion, namespace}: ObjectName): HeldObject | null => copies
 	.map((copy, position) => ({copy, position}))
 	.toSorted((one, other) => {
@@ -48,7 +51,10 @@ export const bestCopy = (copies: readonly HeldObject[], {apiVersion, namespace}:
 		return ranks.find(rank => rank !== 0) ?? (other.position - one.position);
 	})[0]?.copy ?? null;
 
-/** The whole object, with apiVersion and kind in it as far as the folder tells, and with the namespace that it was looked for in where the folder names none; null where its file has changed meanwhile. Problems: those of reading the file. */
+/**
+ * Reads a full resource and fills in a missing apiVersion, kind or namespace. Returns null if the file no longer
+ * contains it, and an error if the file cannot be read.
+ */
 export const contentOf = async (index: FolderIndex, {name, file}: HeldObject, kind: Kind & Pick<ObjectName, 'namespace'>, signal: AbortSignal): Promise<Result<JsonValue>> => {
 	const parsed = await index.parse(file, signal);
 	if (!parsed.ok) {

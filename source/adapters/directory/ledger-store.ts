@@ -11,16 +11,17 @@ import {newestOf} from './newest-time.ts';
 import {sumOf} from './sum-of.ts';
 import {describeFile, type FoundFile} from './walk.ts';
 
-/** Problems that are listed one by one; a folder of templates that are no YAML would bury the rest. */
+/** Without a limit, a folder of templates that are not valid YAML would flood the output. */
 const namedProblems = 20;
 
 const sameObject = ({kind, namespace, name, uid}: StoredObject): string => JSON.stringify([kind, namespace, name, uid]);
 
 /**
-Each record once, in its newest state: `kubectl get all,secrets` beside `kubectl get secrets` saves it twice, and so do two snapshots, and no cluster ever held both.
-
-The server gives an object a uid for life and each of its states a resourceVersion. Without them, or where these cannot be compared, all stay: which is right is for a person to say.
-*/
+ * Keeps the latest version of each record. Overlapping dumps or snapshots contain duplicates that never coexisted in
+ * the cluster.
+ * Duplicates are matched by uid and ordered by resourceVersion. If either is missing or not comparable, all copies are
+ * kept for the user to resolve.
+ */
 const onceEach = (objects: readonly StoredObject[]): readonly StoredObject[] => {
 	const newest = new Map<string, StoredObject>();
 	const isOlder = (object: StoredObject, other: StoredObject | undefined): boolean => other !== undefined
@@ -46,13 +47,12 @@ const shorten = (problems: readonly Problem[]): readonly Problem[] => problems.l
 	];
 
 /**
-Records in files, both drivers. It has no way to write.
-
-A listing keeps metadata, and a body is parsed from its file when it is asked for. The newest time that the server wrote into any object is a lower bound of now. An object that stands in two files is there once, as its resourceVersion tells; without one it is there twice.
-*/
+ * A read-only store of Secret and ConfigMap release records in files.
+ * Listing retains only metadata, and bodies are parsed on demand. The latest server timestamp in any resource is a
+ * lower bound for the current time. Duplicate records are merged if their resourceVersions can be compared.
+ */
 export const createDirectoryLedgerStore = (index: FolderIndex, serverTime: number | null = null): LedgerStore => {
 	const {label} = index;
-	/** By the origin of an object: the file that it was read from. */
 	const homes = new Map<string, FoundFile>();
 
 	async function * list(scope: LedgerScope, signal: AbortSignal): Steps<LedgerListing> {
@@ -70,7 +70,7 @@ export const createDirectoryLedgerStore = (index: FolderIndex, serverTime: numbe
 
 			yield {
 				kind: 'progress',
-				what: `reading files of ${label}`,
+				what: `reading files in ${label}`,
 				done: found.length,
 				total: null,
 			} satisfies Step<LedgerListing>;
@@ -100,7 +100,7 @@ export const createDirectoryLedgerStore = (index: FolderIndex, serverTime: numbe
 		});
 	}
 
-	/** The file as it is now: it may have changed or gone since it was listed. */
+	/** Checks the file again, because it may have been changed or deleted since it was listed. */
 	const homeOf = async (object: StoredObject): Promise<FoundFile | null> => {
 		const home = homes.get(object.origin ?? '');
 		if (home === undefined || home.stamp === 'read once') {
@@ -115,7 +115,7 @@ export const createDirectoryLedgerStore = (index: FolderIndex, serverTime: numbe
 	};
 
 	const read = async (object: StoredObject, signal: AbortSignal): Promise<Result<StoredRecord>> => {
-		const gone = fail('not-found', `${object.kind} ${object.name} is no longer where it was read from (${object.origin ?? label}).`, 'Read the folder again.');
+		const gone = fail('not-found', `${object.kind} ${object.name} was changed or removed after it was read from ${object.origin ?? label}.`, 'Reload the folder.');
 		if (signal.aborted) {
 			return interrupted(label);
 		}

@@ -7,7 +7,7 @@ const timeOf = (value: unknown): number | null => {
 	return Number.isNaN(time) ? null : time;
 };
 
-/** The largest of the times that are known; null when none is. */
+/** Ignores nulls, and returns null if no time is known. */
 export const newestOf = (times: ReadonlyArray<number | null>): number | null => {
 	let newest: number | null = null;
 	for (const time of times) {
@@ -20,10 +20,11 @@ export const newestOf = (times: ReadonlyArray<number | null>): number | null => 
 };
 
 /**
-The newest time that the API server wrote into these objects, milliseconds since the epoch: it was at least that late when they were saved. Null without any.
-
-Only creation times and times of managedFields count. A record's body holds the clock of whoever ran Helm, and other fields of other objects may lie ahead (a certificate's end): either would make a lock look older than it is.
-*/
+ * Returns the latest timestamp written by the API server, in epoch milliseconds, or null. It is a lower bound for when
+ * the dump was taken.
+ * Only creationTimestamp and managedFields times count. Release bodies use the Helm client's clock, and other fields,
+ * such as a certificate's expiry, may be in the future. Either could make a lock look older than it is.
+ */
 export const newestTime = (records: readonly StoredObject[], others: readonly OtherObject[]): number | null => newestOf([
 	...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
 	...others.flatMap(({value}) => {

@@ -13,21 +13,20 @@ import {createDirectoryLedgerStore} from './ledger-store.ts';
 import {readScenarioFacts} from './scenario-file.ts';
 import {openSource, type Source, type SourceOptions} from './source.ts';
 
-/** A recorded cluster in a folder: what `scenario.json` says, and the rest on demand. */
+/** A recorded cluster: the contents of `scenario.json` and a loader for its data. */
 export type Recording = {
 	readonly facts: ScenarioFacts;
-	/** Reads records and objects into memory. */
+	/** Loads the release records and resources into memory. */
 	readonly load: (signal: AbortSignal) => Promise<Result<Scenario>>;
 };
 
-/** What was opened. */
 export type Directory = {
-	/** The last part of the path: what a header has room for. */
+	/** The base name of the path, short enough for the header. */
 	readonly name: string;
 	readonly store: LedgerStore;
-	/** What stands beside the records, as a cluster. `namespace` is the session's. */
+	/** Presents the dumped resources as a cluster with the given default namespace. */
 	readonly cluster: (namespace: string) => Cluster;
-	/** Null where the folder has no `scenario.json`, and for a file. */
+	/** Null unless the source is a folder with a `scenario.json`. */
 	readonly recording: Recording | null;
 };
 
@@ -74,10 +73,10 @@ const readScenario = async (source: Source, facts: ScenarioFacts, signal: AbortS
 };
 
 /**
-Opens a folder, a file, a pipe or standard input (`-`) of dumped objects.
-
-A folder with `scenario.json` is a recorded cluster; its time stands for the newest time found. Problems: `not-found`, `input-unreadable`.
-*/
+ * Opens a resource dump from a folder, a file, a pipe or standard input (`-`).
+ * A folder with `scenario.json` is a recorded cluster, and its recorded server time is used instead of the latest
+ * timestamp found. Errors: `not-found`, `input-unreadable`.
+ */
 export const openDirectory = async (where: string, options: SourceOptions): Promise<Result<Directory>> => {
 	const source = await openSource(where, options);
 	if (!source.ok) {

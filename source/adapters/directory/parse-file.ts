@@ -3,11 +3,10 @@ import type {StoredRecord} from '../../core/object/stored-object.ts';
 import {fail, type Problem} from '../../core/problem/problem.ts';
 import {hasContent, parseInput, type InputLimits} from '../../core/record/parse-input.ts';
 
-/** What one file holds. */
 export type Parsed = {
 	readonly records: readonly StoredRecord[];
 	readonly others: readonly OtherObject[];
-	/** What of it could not be read, each with file and line. */
+	/** Parse errors, each with its file and line. */
 	readonly problems: readonly Problem[];
 	/** What was stripped from the file. */
 	readonly notes: readonly string[];
@@ -17,7 +16,7 @@ export type Parsed = {
 
 const unreadable = (message: string, hint: string | null = null): Problem => fail('input-unreadable', message, hint).problem;
 
-const faultIn = (name: string, {message, line, record}: ObjectsFault): Problem => unreadable(`${name} line ${line}: ${message}${record === null ? '' : `, in a part that names ${record}`}.`);
+const faultIn = (name: string, {message, line, record}: ObjectsFault): Problem => unreadable(`${name} line ${line}: ${message}${record === null ? '' : `, in a section that mentions ${record}`}.`);
 
 /** Syntax errors are reported only for files that contain objects, or whose name says that they should. */
 export const parseFile = (bytes: Uint8Array, {name, promised}: {readonly name: string; readonly promised: boolean}, limits: InputLimits): Parsed => {

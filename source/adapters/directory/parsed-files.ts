@@ -3,13 +3,13 @@ import type {Parsed} from './parse-file.ts';
 import type {Source} from './source.ts';
 import type {FoundFile} from './walk.ts';
 
-/** Payload bytes that are kept in memory. Listing keeps metadata alone; reading one record after the other must not parse its file each time. */
+/** Listing retains only metadata, so without a cache every record read would parse its whole file again. */
 const budget = 64 * 1024 * 1024;
 
-/** Smaller files are parsed again when they are asked for: that takes a moment, and a backup has very many of them. */
+/** Smaller files are not cached, because they parse quickly and a backup contains many of them. */
 const worthKeeping = 64 * 1024;
 
-/** Parses files and keeps those read last, up to a budget by their size. A file that changed is parsed again. */
+/** Parses files through a size-limited LRU cache. A file that has changed is parsed again. */
 export const createParsedFiles = (source: Source): {readonly parse: (file: FoundFile, signal: AbortSignal) => Promise<Result<Parsed>>} => {
 	let total = 0;
 	const kept = new Map<string, {readonly stamp: string; readonly size: number; readonly parsed: Parsed}>();
@@ -18,7 +18,7 @@ export const createParsedFiles = (source: Source): {readonly parse: (file: Found
 		async parse(file, signal) {
 			const found = kept.get(file.path);
 			if (found?.stamp === file.stamp) {
-				// Behind all others again: the first one is always the one that was not used for the longest time.
+				// Reinsert the entry so that the map stays ordered from least to most recently used.
 				kept.delete(file.path);
 				kept.set(file.path, found);
 				return ok(found.parsed);

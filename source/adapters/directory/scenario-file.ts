@@ -58,14 +58,14 @@ const parse = (json: string): unknown => {
 };
 
 /**
-Reads the text of a `scenario.json`.
-
-`serverTime` (RFC 3339) and `kinds` are needed: without the time nothing has an age, without the kinds nothing can be rehearsed. `logs`, and `listed` for kinds of which all objects were recorded, may stand there. Problem `input-unreadable` names what is missing.
-*/
+ * Parses a `scenario.json`.
+ * `serverTime` (RFC 3339) is required to compute ages, and `kinds` to plan actions. `logs` and `listed` (the kinds that
+ * were recorded in full) are optional. An `input-unreadable` error lists the missing fields.
+ */
 export const readScenarioFacts = (json: string, file: string): Result<ScenarioFacts> => {
 	const value = parse(json);
 	if (!isApiObject(value)) {
-		return fail('input-unreadable', `${file} is no JSON object.`, 'Take the file out of the folder to open it as a plain folder.');
+		return fail('input-unreadable', `${file} is not a JSON object.`, 'Remove the file to open the folder as a plain resource dump.');
 	}
 
 	const serverTime = Date.parse(text(value['serverTime']) ?? '');
@@ -73,13 +73,13 @@ export const readScenarioFacts = (json: string, file: string): Result<ScenarioFa
 	const logs = Array.isArray(value['logs']) ? value['logs'].map(recordedLog) : [];
 	const listed = Array.isArray(value['listed']) ? value['listed'].map(listedKind) : [];
 	const missing = [
-		...(Number.isNaN(serverTime) ? ['serverTime, as 2026-11-02T03:14:09Z'] : []),
-		...(kinds.includes(null) ? ['kinds, each with apiVersion, kind, plural and namespaced'] : []),
-		...(listed.includes(null) ? ['listed, each with apiVersion, kind and namespaces'] : []),
-		...(logs.includes(null) ? ['logs, each with namespace, pod, container, previous and lines'] : []),
+		...(Number.isNaN(serverTime) ? ['serverTime (such as 2026-11-02T03:14:09Z)'] : []),
+		...(kinds.includes(null) ? ['kinds (each with apiVersion, kind, plural and namespaced)'] : []),
+		...(listed.includes(null) ? ['listed (each with apiVersion, kind and namespaces)'] : []),
+		...(logs.includes(null) ? ['logs (each with namespace, pod, container, previous and lines)'] : []),
 	];
 	return missing.length > 0
-		? fail('input-unreadable', `${file} lacks ${missing.join(' and ')}.`, 'Take the file out of the folder to open it as a plain folder.')
+		? fail('input-unreadable', `${file} has missing or invalid fields: ${missing.join(', ')}.`, 'Remove the file to open the folder as a plain resource dump.')
 		: ok({
 			name: text(value['name']) ?? 'recorded cluster',
 			serverTime,

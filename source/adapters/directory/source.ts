@@ -5,22 +5,22 @@ import type {FileSystem} from '../../ports/file-system.ts';
 import {parseFile, type Parsed} from './parse-file.ts';
 import {describeFile, walk, type FoundFile, type Walked} from './walk.ts';
 
-/** Where objects come from: a folder, one file, or something that can be read only once (standard input, a pipe). */
+/** A folder, a file, or a stream that can be read only once (standard input or a pipe). */
 export type Source = {
-	/** How the header and messages call it. */
+	/** The name used in the header and in messages. */
 	readonly label: string;
-	/** The folder's path; null for anything else. */
+	/** Null unless the source is a folder. */
 	readonly folder: string | null;
 	readonly find: (signal: AbortSignal) => AsyncGenerator<Walked, void, void>;
-	/** Problems: those of reading a file. What is wrong inside of it is in the value. */
+	/** Fails only if the file cannot be read. Parse errors are part of the returned value. */
 	readonly parse: (file: FoundFile, signal: AbortSignal) => Promise<Result<Parsed>>;
 };
 
 export type SourceOptions = {
 	readonly readInput: FileSystem['readInput'];
-	/** Bytes of one file; a larger one is named and left out. */
+	/** Larger files are reported and skipped. */
 	readonly maxFileBytes: number;
-	/** Bytes that a bare payload may decompress to. */
+	/** The maximum decompressed size of a raw release payload. */
 	readonly maxDecodedBytes: number;
 };
 
@@ -29,7 +29,7 @@ const folderSource = (folder: string, {readInput, maxFileBytes, maxDecodedBytes}
 	folder,
 	find: signal => walk(folder, signal),
 	async parse(file, signal) {
-		// An editor's swap file would pass for a damaged copy of the file being edited.
+		// An editor's swap file would look like a corrupt copy of the file being edited.
 		if (/(?:^|[\/\\])\./v.test(file.name)) {
 			return ok({records: [], others: [], problems: [], notes: [`Skipped hidden file ${file.name}.`], isSkipped: false});
 		}
@@ -55,7 +55,7 @@ const fileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: So
 	},
 });
 
-/** Reads at the first question and keeps the answer: neither standard input nor a pipe can be read again. */
+/** Reads on first use and caches the result, because standard input and pipes cannot be read twice. */
 const streamSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: SourceOptions): Source => {
 	const label = path === '-' ? 'standard input' : path;
 	const file: FoundFile = {
@@ -82,7 +82,7 @@ const streamSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: 
 	};
 };
 
-/** Looks what a path is. Problems: `not-found`, `input-unreadable`. */
+/** Chooses the source type for a path. Errors: `not-found`, `input-unreadable`. */
 export const openSource = async (path: string, options: SourceOptions): Promise<Result<Source>> => {
 	if (path === '-') {
 		return ok(streamSource(path, options));
@@ -93,7 +93,7 @@ export const openSource = async (path: string, options: SourceOptions): Promise<
 		return stats.isDirectory() ? ok(folderSource(path, options)) : ok(stats.isFile() ? fileSource(path, options) : streamSource(path, options));
 	} catch (error) {
 		return fileErrorCode(error) === 'ENOENT'
-			? fail('not-found', `There is no file or folder ${path}.`, 'Check the path; a dash (-) reads standard input.')
+			? fail('not-found', `No such file or directory: ${path}.`, 'Check the path, or use - to read standard input.')
 			: fail('input-unreadable', `Cannot open ${path}: ${fileErrorWords(error)}.`);
 	}
 };

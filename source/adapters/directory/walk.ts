@@ -4,21 +4,21 @@ import path from 'node:path';
 import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, type Problem} from '../../core/problem/problem.ts';
 
-/** A file that may hold objects. */
+/** A file that may contain resources. */
 export type FoundFile = {
 	readonly path: string;
-	/** Below the folder that was opened; what people are shown, and what origins start with. */
+	/** The path relative to the opened folder. Used in messages and as the prefix of record origins. */
 	readonly name: string;
 	readonly size: number;
-	/** Changes when the file does: what was read of it holds as long as this is the same. */
+	/** A cache key that changes whenever the file does. */
 	readonly stamp: string;
-	/** Whether its name promises objects; what another one holds is worth no complaint. */
+	/** Whether the extension indicates YAML or JSON. Other files may fail to parse without an error. */
 	readonly promised: boolean;
 };
 
 export type Walked = {readonly kind: 'file'; readonly file: FoundFile} | {readonly kind: 'problem'; readonly problem: Problem};
 
-/** The same order on every machine, revision 9 before 10. */
+/** Sorts identically on every machine, with revision 9 before revision 10. */
 const collator = new Intl.Collator('en', {numeric: true});
 
 const promising = new Set(['.yaml', '.yml', '.json']);
@@ -30,7 +30,7 @@ const promises = (name: string): boolean => promising.has(path.extname(name).toL
 /** The data files of a scenario folder. Its other files are prose and logs, which may quote objects. */
 const isScenarioData = (name: string): boolean => promises(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
 
-/** Velero writes each object once more below `VERSION-preferredversion`, beside `namespaces` or `cluster`. */
+/** Velero writes a second copy of each resource under `VERSION-preferredversion`, next to `namespaces` or `cluster`. */
 const isSecondCopy = (entry: Dirent, siblings: readonly Dirent[]): boolean => /^v\d\w*(?:-preferredversion)?$/v.test(entry.name) && siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
 
 export const describeFile = (file: string, name: string, stats: Stats): FoundFile => ({
@@ -46,7 +46,7 @@ const problemAt = (what: string, name: string, error: unknown): Walked => ({
 	problem: fail('input-unreadable', `Cannot read the ${what} ${name}: ${fileErrorWords(error)}.`).problem,
 });
 
-/** Files that are looked at together: one after the other, each waits for the disk and for its turn. */
+/** Sequential stat calls would each wait for the disk and the event loop. */
 const atOnce = 32;
 
 type Looked = {readonly target: string; readonly stats: Stats | null; readonly error: unknown};
@@ -60,12 +60,10 @@ const look = async (target: string): Promise<Looked> => {
 };
 
 /**
-Finds the files below a folder, whatever their extension, in the order of their names.
-
-Hidden folders such as `.git`, and `scenario.json`, are left out. Symbolic links are followed; what was seen already, a circle included, is not entered again. Whatever cannot be read is named and does not stop the walk.
-
-@yields Files and problems, folder by folder.
-*/
+ * Recursively yields the files in a folder in name order, regardless of extension.
+ * Skips `scenario.json` and hidden folders such as `.git`. Follows symbolic links but visits each target only once, so
+ * cycles are safe. An unreadable entry is yielded as an error and the walk continues.
+ */
 export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<Walked, void, void> {
 	const seen = new Set<string>();
 	const scenario = await look(path.join(root, 'scenario.json'));

@@ -6,11 +6,7 @@ const pieceBytes = 64 * 1024;
 const longestLine = 64 * 1024;
 const pauseMilliseconds = 50;
 
-/**
-A line in pieces of bounded length; an empty line is one piece.
-
-@yields Pieces in order.
-*/
+/** Splits a line into chunks of bounded length. An empty line yields one empty chunk. */
 function * inPieces(line: string): Generator<string> {
 	for (let from = 0; from === 0 || from < line.length; from += longestLine) {
 		yield line.slice(from, from + longestLine);
@@ -18,19 +14,16 @@ function * inPieces(line: string): Generator<string> {
 }
 
 /**
-Follows a file that another process writes, line by line, until `ended` says that nothing more comes and all of it was read.
-
-A line without an end is given in pieces of 64 KiB, so that memory stays bounded whatever is printed. Carriage returns at line ends go.
-
-@yields Lines without their ends, as they appear.
-*/
+ * Yields the lines of a file as another process writes them, until `hasEnded` returns true and the file is fully read.
+ * Long lines are split into 64 KiB chunks to bound memory use. Line endings, including carriage returns, are removed.
+ */
 export async function * followLines(file: FileHandle, ended: () => boolean): AsyncGenerator<string, void, void> {
 	const decoder = new StringDecoder('utf8');
 	const piece = new Uint8Array(pieceBytes);
 	let position = 0;
 	let rest = '';
 	for (;;) {
-		// Asked before the read: what was written before the end is then in it.
+		// Check before reading, so that the final read includes everything written before the exit.
 		const isLast = ended();
 		const {bytesRead} = await file.read(piece, 0, pieceBytes, position);
 		position += bytesRead;

@@ -11,45 +11,44 @@ import {nameForWriter, openOutput, replaceByRedacted, runningOutputs, sweepOutpu
 import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import {isSupported, parseVersion} from './version.ts';
 
-/** What a runner of the real Helm needs to know. */
 export type HelmRunnerOptions = {
-	/** As given by `--helm`. */
+	/** The value of `--helm`. */
 	readonly helm: string | null;
-	/** The environment that we run in: PATH, and HELM_BIN when we are a plugin. */
+	/** This process's environment, used for PATH and, when running as a plugin, HELM_BIN. */
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	/** The whole environment for Helm, with what chooses a cluster taken out of it. */
+	/** Helm's complete environment, without the variables that select a cluster. */
 	readonly helmEnvironment: Readonly<Record<string, string>>;
-	/** The connection that the session reads from. Helm gets this and no other. */
+	/** Returns the session's connection, so that Helm writes to the cluster that was read. */
 	readonly kubeconfig: (signal: AbortSignal) => Promise<Result<HelmKubeconfig>>;
-	/** Where Helm's output is kept, one file a run. */
+	/** The directory for Helm's output, with one file per run. */
 	readonly outputFolder: string;
-	/** Takes secrets out of the output when Helm has ended. */
+	/** Redacts secrets from the output after Helm exits. */
 	readonly redact: (text: string) => string;
-	/** Milliseconds between the signals of an interruption. */
+	/** The grace period in milliseconds before an interrupt escalates to the next signal. */
 	readonly patience?: number;
 };
 
 const longestTail = 64 * 1024;
 const versionTimeout = 10_000;
 
-/** Helm's own environment of a run: no plugins, as a broken one stops Helm 4 altogether, and no colours. */
+/** Disables color and plugins. A broken plugin makes every Helm 4 command fail. */
 const environmentOf = (base: Readonly<Record<string, string>>): Record<string, string> => ({...base, HELM_NO_PLUGINS: '1', NO_COLOR: '1'});
 
 type Answer = {readonly timedOut: boolean; readonly exitCode?: number | undefined; readonly code?: string | undefined};
 
 const whyNoVersion = ({timedOut, exitCode, code}: Answer): string => {
 	if (timedOut) {
-		return `did not answer within ${versionTimeout / 1000} s`;
+		return `did not respond within ${versionTimeout / 1000} s`;
 	}
 
 	if (exitCode === undefined) {
-		return `could not be started (${code ?? 'no reason given'})`;
+		return `could not be started (${code ?? 'unknown error'})`;
 	}
 
-	return exitCode === 0 ? 'named no version' : `ended with code ${exitCode}`;
+	return exitCode === 0 ? 'printed no version' : `exited with code ${exitCode}`;
 };
 
-/** A driver that Helm does not know breaks even `helm version` (seen on 3.22.0 and 4.3.1), so it is left out of the question. */
+/** Unsets HELM_DRIVER, because an unknown driver breaks even `helm version` (verified on 3.22.0 and 4.3.1). */
 const askVersion = async ({file, shown}: Located, options: HelmRunnerOptions, signal: AbortSignal): Promise<Result<HelmFound>> => {
 	const {HELM_DRIVER: _, ...environment} = environmentOf(options.helmEnvironment);
 	const answer = await execa(file, ['version', '--template', '{{.Version}}'], {
@@ -63,19 +62,19 @@ const askVersion = async ({file, shown}: Located, options: HelmRunnerOptions, si
 		maxBuffer: 64 * 1024,
 	});
 	if (answer.isCanceled) {
-		return fail('interrupted', 'Interrupted while asking Helm for its version.');
+		return fail('interrupted', 'Interrupted while checking the Helm version.');
 	}
 
 	const version = answer.failed ? null : parseVersion(answer.stdout);
-	return version === null ? fail('helm-unsupported', `${shown} ${whyNoVersion(answer)} when asked for its version.`, 'Name another Helm with --helm PATH: Helm 3.14 or newer, or Helm 4.') : ok({path: shown, ...version, supported: isSupported(version)});
+	return version === null ? fail('helm-unsupported', `Cannot determine the Helm version: ${shown} ${whyNoVersion(answer)}.`, 'Use --helm PATH to select Helm 3.14 or newer, or Helm 4.') : ok({path: shown, ...version, supported: isSupported(version)});
 };
 
-/** Opens the output file, as a Problem where that fails: Helm is not started without one. */
+/** Helm is never started without an output file. Errors: `state-unwritable`. */
 const open = async (folder: string): Promise<Result<OutputFile>> => {
 	try {
 		return ok(await openOutput(folder));
 	} catch (error) {
-		return fail('state-unwritable', `Cannot make a file for Helm's output in ${folder}: ${fileErrorWords(error)}.`, 'Set XDG_STATE_HOME to a folder that you may write to. Helm was not started.');
+		return fail('state-unwritable', `Cannot create a file for Helm's output in ${folder}: ${fileErrorWords(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
 	}
 };
 
@@ -99,7 +98,8 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 	}
 
 	const kubeconfig = written.value;
-	// The descriptor itself, twice: through a pipe Helm would die with us. execa's types know descriptors up to 9 alone.
+	// Helm writes directly to the file, because a pipe would kill it when this process exits. The cast is needed
+	// because execa's types only allow descriptors up to 9.
 	const descriptor = handle.fd as 3;
 	const child = execa(file, withKubeconfig(arguments_, kubeconfig.file), {
 		detached: true,
@@ -138,7 +138,7 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 		await kubeconfig.remove();
 		if (result.exitCode === undefined && result.signal === undefined) {
 			await replaceByRedacted(raw, options.redact);
-			return fail('helm-missing', `${shown} could not be started: ${result.code ?? 'no reason given'}.`, 'Name another Helm with --helm PATH.');
+			return fail('helm-missing', `${shown} could not be started: ${result.code ?? 'unknown error'}.`, 'Use --helm PATH to select another Helm binary.');
 		}
 
 		return ok({
@@ -150,7 +150,7 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 	} finally {
 		(calmDown as (() => void) | null)?.();
 		signal.removeEventListener('abort', stop);
-		// Whoever stops reading leaves Helm running: to interrupt it is a decision of its own.
+		// Helm keeps running if the caller stops reading. Only the abort signal interrupts it.
 		child.nodeChildProcess.unref();
 		kubeconfig.lease?.destroy();
 		await handle.close();
@@ -158,10 +158,10 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 }
 
 /**
-Runs the Helm of this machine.
-
-It runs in a session of its own and writes its output itself, by a descriptor, to a file that only its owner may read: neither a lost terminal nor our own death ends it. When it has ended, at the latest at the next start, the file is replaced by its redacted text.
-*/
+ * Runs the local Helm binary.
+ * Helm runs detached and writes directly to a file with mode 0600, so it survives a lost terminal or a crash of this
+ * process. The file is redacted when Helm exits, or at the next start at the latest.
+ */
 export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 	let found: Result<HelmFound> | null = null;
 	return {

@@ -5,11 +5,10 @@ import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** A Helm binary: the file to run, and how a person would call it. */
 export type Located = {
-	/** Absolute. */
+	/** The absolute path. */
 	readonly file: string;
-	/** `helm` where PATH leads to it, else the file. */
+	/** The name to display: the command name if it was found in PATH, otherwise the path. */
 	readonly shown: string;
 };
 
@@ -30,7 +29,7 @@ const onPath = (name: string, environment: Environment, platform: NodeJS.Platfor
 	.flatMap(folder => candidates(path.resolve(folder, name), platform))
 	.find(file => isExecutable(file)) ?? null;
 
-/** A word without a slash is looked up in PATH, as a shell does; anything else is a file, relative to where we stand. */
+/** Like a shell, looks up a name without a slash in PATH and resolves anything else against the working directory. */
 const resolved = (name: string, environment: Environment, platform: NodeJS.Platform): Located | null => {
 	if (!name.includes('/') && !name.includes(path.sep)) {
 		const file = onPath(name, environment, platform);
@@ -42,21 +41,21 @@ const resolved = (name: string, environment: Environment, platform: NodeJS.Platf
 };
 
 /**
-Finds Helm: what `--helm` names, else `HELM_BIN` (Helm sets it for a plugin to its own argv[0], which may be relative or a bare name), else `helm` in PATH.
-
-Problem `helm-missing`. A `--helm` that leads nowhere is one too: another Helm than the one that was asked for must not act.
-*/
+ * Finds Helm from `--helm`, then `HELM_BIN`, then PATH. For plugins, Helm sets `HELM_BIN` to its argv[0], which may be
+ * a relative path or a bare name.
+ * Errors: `helm-missing`. An invalid `--helm` never falls back to another binary.
+ */
 export const locateHelm = (flag: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): Result<Located> => {
 	if (flag !== null) {
 		const named = resolved(flag, environment, platform);
 		return named === null
-			? fail('helm-missing', `--helm names ${flag}, which is no program that can be run.`, 'Give the path of a Helm binary, or leave --helm out to take the one in PATH.')
+			? fail('helm-missing', `--helm: ${flag} was not found or is not executable.`, 'Pass the path of a Helm binary, or omit --helm to use the one in PATH.')
 			: ok(named);
 	}
 
 	const plugin = environment['HELM_BIN'] ?? '';
 	const found = (plugin === '' ? null : resolved(plugin, environment, platform)) ?? resolved('helm', environment, platform);
 	return found === null
-		? fail('helm-missing', 'No Helm was found in PATH.', 'Install Helm 3.14 or newer, or Helm 4, or name one with --helm PATH. Reading and judging work without it.')
+		? fail('helm-missing', 'Helm was not found in PATH.', 'Install Helm 3.14 or newer, or Helm 4, or pass --helm PATH. Inspecting and diagnosing releases works without Helm.')
 		: ok(found);
 };

@@ -6,7 +6,7 @@ import process from 'node:process';
 import {isRunOf, type HelmProcess} from '../../core/lock/own-run.ts';
 import type {HelmLog, JournalEntry} from '../../ports/file-system.ts';
 
-/** A file that Helm writes its output to, raw, while it runs. */
+/** The file that receives Helm's unredacted output while it runs. */
 export type OutputFile = {
 	readonly file: string;
 	readonly handle: FileHandle;
@@ -22,7 +22,10 @@ const stemOf = (file: string): string => file.slice(0, file.lastIndexOf('-'));
 
 const stamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gv, '');
 
-/** Opens a new file for Helm's output (0600, folders 0700). It is named for our own process until Helm's is known. */
+/**
+ * Creates a file for Helm's output (mode 0600, directories 0700). Its name contains our process ID until Helm's is
+ * known.
+ */
 export const openOutput = async (folder: string): Promise<OutputFile> => {
 	await mkdir(folder, {recursive: true, mode: 0o700});
 	for (let attempt = 0; ; attempt++) {
@@ -37,7 +40,7 @@ export const openOutput = async (folder: string): Promise<OutputFile> => {
 	}
 };
 
-/** Names the file for the process that writes it, so that a later start can tell whether that one still runs. */
+/** Puts Helm's process ID in the file name, so that a later invocation can check whether it is still running. */
 export const nameForWriter = async (file: string, pid: number): Promise<string> => {
 	const named = `${stemOf(file)}-${pid}.raw`;
 	await rename(file, named);
@@ -46,7 +49,7 @@ export const nameForWriter = async (file: string, pid: number): Promise<string> 
 
 const pieceBytes = 1024 * 1024;
 
-/** Copies a file through the redactor in pieces that end at line ends, so that memory stays bounded. */
+/** Redacts in chunks of whole lines to bound memory use. */
 const copyRedacted = async (from: string, to: string, redact: (text: string) => string): Promise<void> => {
 	const source = await open(from, 'r');
 	const target = await open(to, 'w', 0o600);
@@ -67,7 +70,7 @@ const copyRedacted = async (from: string, to: string, redact: (text: string) => 
 	}
 };
 
-/** Replaces raw output by its redacted text and gives the new file's path. The raw one is gone afterwards. */
+/** Writes a redacted log, deletes the raw output and returns the log's path. */
 export const replaceByRedacted = async (raw: string, redact: (text: string) => string): Promise<string> => {
 	const file = `${stemOf(raw)}.log`;
 	await copyRedacted(raw, file, redact);

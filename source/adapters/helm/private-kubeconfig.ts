@@ -36,7 +36,7 @@ const startCleaner = (file: string): Writable | null => {
 	return cleaner.pid === undefined ? null : cleaner.stdin;
 };
 
-/** Writes the kubeconfig (0600) beside the run's output file. Problem `state-unwritable`. */
+/** Writes the kubeconfig (mode 0600) next to the run's output file. Errors: `state-unwritable`. */
 export const writePrivateKubeconfig = async (outputFile: string, {text, onRewritten}: HelmKubeconfig): Promise<Result<PrivateKubeconfig>> => {
 	const file = `${runPrefix(outputFile)}${randomUUID().replaceAll('-', '')}${extension}`;
 	const lease = startCleaner(file);
@@ -44,7 +44,7 @@ export const writePrivateKubeconfig = async (outputFile: string, {text, onRewrit
 		await writeFile(file, text, {flag: 'wx', mode: 0o600});
 	} catch (error) {
 		lease?.destroy();
-		return fail('state-unwritable', `Cannot write Helm's kubeconfig in ${path.dirname(file)}: ${fileErrorWords(error)}.`, 'Set XDG_STATE_HOME to a folder that you may write to. Helm was not started.');
+		return fail('state-unwritable', `Cannot write Helm's kubeconfig in ${path.dirname(file)}: ${fileErrorWords(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
 	}
 
 	return ok({

@@ -1,7 +1,9 @@
-/** A version as Helm says it, and its first two numbers. */
 export type HelmVersion = {readonly version: string; readonly major: number; readonly minor: number};
 
-/** Reads the first version in what `helm version` printed: `v4.3.1`, `v3.22.0+g1a2b3c4`, `v4.2+unreleased`. Null when there is none. */
+/**
+ * Parses the first version in `helm version` output, such as `v4.3.1`, `v3.22.0+g1a2b3c4` or `v4.2+unreleased`. Returns
+ * null if there is none.
+ */
 export const parseVersion = (text: string): HelmVersion | null => {
 	const version = /\bv\d[^\s",\}]*/v.exec(text)?.[0];
 	const [major, minor] = (version ?? '').slice(1).split(/[+\-.]/v).map(Number);

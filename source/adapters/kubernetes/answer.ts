@@ -1,23 +1,28 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
-/** An answer of the API server, whatever its status. */
+/** An API server response with any status code. */
 export type Answer = {
 	readonly status: number;
 	readonly contentType: string;
-	/** The `Date` of the answer in milliseconds: the server's clock, by which ages are counted. Null where a proxy dropped it. */
+	/**
+	 * The `Date` header in epoch milliseconds, used to compute ages by the server's clock. Null if a proxy removed it.
+	 */
 	readonly serverTime: number | null;
 	readonly text: string;
 };
 
-/** The JSON of an answer. Problem `server-error` for anything else: a portal or a proxy has answered in the server's place. */
+/**
+ * Returns `server-error` if the body is not JSON, which means that a proxy or captive portal responded instead of the
+ * API server.
+ */
 export const parseAnswer = ({text, contentType}: Answer, server: string): Result<unknown> => {
 	try {
 		return ok(JSON.parse(text));
 	} catch {
 		return fail(
 			'server-error',
-			`What answers at ${server} does not send JSON (${contentType === '' ? 'no content type' : contentType}).`,
-			'Check the server address of the context, the proxy and the VPN.',
+			`The response from ${server} is not JSON (${contentType === '' ? 'no content type' : contentType}).`,
+			'Check the context\'s server address, your proxy and your VPN.',
 		);
 	}
 };
