@@ -4,10 +4,14 @@ import type {Answer} from './answer.ts';
 
 type Refused = Extract<ApplyAnswer, {readonly kind: 'refused'}>;
 
-/** `conflict with "kube-controller-manager" with subresource "scale" using apps/v1 at 2026-11-02T03:14:09Z`; what follows the subresource is there for updates alone (`printManager` of apimachinery, seen on 1.37.2). */
+/**
+ * Matches `conflict with "kube-controller-manager" with subresource "scale" using apps/v1 at 2026-11-02T03:14:09Z`. The
+ * API version and time appear only for Update operations (apimachinery's `printManager`, verified on Kubernetes
+ * 1.37.2).
+ */
 const conflictWords = /^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/v;
 
-/** Go quotes a name as JSON does, but for control characters, which no manager has. */
+/** Go quotes strings as JSON does, except for control characters, which field manager names cannot contain. */
 const unquoted = (text: string): string => {
 	try {
 		return String(JSON.parse(text));
@@ -29,17 +33,24 @@ const conflictsOf = (details: Readonly<Record<string, unknown>>): readonly Apply
 	});
 };
 
-/** The right that a refusal names, as `patch deployments.apps`; null for one that is about none. `deployments.apps "api" is forbidden: User "reader" cannot patch resource "deployments" in API group "apps" in the namespace "shop"` (seen on 1.37.2). */
+/**
+ * Extracts the missing permission, such as `patch deployments.apps`, from an RBAC denial. Returns null for other
+ * messages.
+ *
+ * Example from Kubernetes 1.37.2: `deployments.apps "api" is forbidden: User "reader" cannot patch resource
+ * "deployments" in API group "apps" in the namespace "shop"`.
+ */
 export const missingRight = (message: string): string | null => {
 	const groups = / cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"/v.exec(message)?.groups;
 	return groups === undefined ? null : `${groups['verb']} ${groups['resource']}${groups['group'] === '' ? '' : `.${groups['group']}`}`;
 };
 
 /**
-The server's words where its status says too little (all seen on 1.37.2).
-
-A webhook that writes elsewhere refuses every dry run with 400; a policy's no is 422 and a webhook's 400 or whatever it likes; an object that does not fit its schema is 500.
-*/
+ * Classifies errors by message where the HTTP status is ambiguous (verified on Kubernetes 1.37.2).
+ *
+ * A webhook with side effects rejects every dry run with 400. An admission policy denial is 422, a webhook denial is
+ * 400 or any status the webhook chooses, and a schema violation is 500.
+ */
 const byWords: ReadonlyArray<readonly [pattern: RegExp, code: Refused['code']]> = [
 	[/ does not support dry run/v, 'dry-run-forbidden'],
 	[/^admission webhook ".*" denied the request/v, 'forbidden'],
@@ -52,8 +63,9 @@ const byStatus: ReadonlyMap<number, Refused['code']> = new Map([[400, 'invalid']
 const codeOf = (status: number, message: string): Refused['code'] => byWords.find(([pattern]) => pattern.test(message))?.[1] ?? byStatus.get(status) ?? 'other';
 
 /**
-What the API server says against one object that was to be applied; null for an answer that is no such word: a success, missing credentials, or somebody else's answer.
-*/
+ * Parses the API server's rejection of a server-side apply. Returns null for a success, a 401, or a body that is not a
+ * Status object.
+ */
 export const applyRefusal = ({status, text}: Answer): Exclude<ApplyAnswer, {readonly kind: 'applied'}> | null => {
 	if (status < 400 || status === 401) {
 		return null;

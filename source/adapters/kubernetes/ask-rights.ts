@@ -10,18 +10,21 @@ import type {Asked} from './refusal.ts';
 
 type Kind = 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews';
 
-/** Single reviews at most: where an authoriser does not list its rules each question is one request. */
+/**
+ * Caps the request count: if the authorizer cannot list its rules, each permission needs its own
+ * SelfSubjectAccessReview.
+ */
 const mostSingle = 40;
 
 const asked: Asked = {
 	verb: 'get',
-	resource: 'your own rights',
-	title: 'your own rights',
+	resource: 'your permissions',
+	title: 'your permissions',
 	namespace: null,
 	name: null,
 };
 
-/** What a review answers, in its status. */
+/** Submits an authorization review and returns its `status` field. */
 const review = async (connection: Connection, kind: Kind, spec: V1SelfSubjectAccessReviewSpec | V1SelfSubjectRulesReviewSpec, signal: AbortSignal): Promise<Result<ApiObject>> => {
 	const type = kind === 'selfsubjectrulesreviews' ? 'SelfSubjectRulesReview' : 'SelfSubjectAccessReview';
 	const answered = await connection.review(kind, JSON.stringify({apiVersion: 'authorization.k8s.io/v1', kind: type, spec}), signal);
@@ -34,12 +37,12 @@ const review = async (connection: Connection, kind: Kind, spec: V1SelfSubjectAcc
 		return parsed;
 	}
 
-	return isApiObject(parsed.value) ? ok(objectAt(parsed.value, 'status')) : fail('server-error', `What answers at ${connection.server} sent something else than a review.`);
+	return isApiObject(parsed.value) ? ok(objectAt(parsed.value, 'status')) : fail('server-error', `The server at ${connection.server} did not return a valid ${type}.`);
 };
 
 const has = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
 
-/** A rule for named objects alone grants nothing in general. */
+/** A rule restricted by `resourceNames` does not grant the permission in general. */
 const grants = (rule: ApiObject, {verb, group, resource}: RightQuestion): boolean => has(textListAt(rule, 'verbs'), verb)
 	&& has(textListAt(rule, 'apiGroups'), group)
 	&& (has(textListAt(rule, 'resources'), resource) || (resource.includes('/') && textListAt(rule, 'resources').includes(`*/${resource.split('/')[1]!}`)))
@@ -63,10 +66,14 @@ const askOne = async (connection: Connection, {verb, group, resource, namespace}
 };
 
 /**
-Asks the API server what the person may do: the rules of each namespace in one review, and single reviews for what these leave open.
-
-Rules of a namespace say nothing of cluster-scoped resources, and an authoriser behind a webhook does not list its own (`incomplete`); then each question is asked by itself, forty at most. Reviews are answered for everybody who is signed in (`system:basic-user`). Problems: those of a connection, `forbidden` and `server-error` where not even that is answered.
-*/
+ * Checks the current user's permissions with one SelfSubjectRulesReview per namespace.
+ *
+ * Namespace rules do not cover cluster-scoped resources, and webhook authorizers do not list their rules
+ * (`incomplete`). Those permissions are checked individually, up to `maxAccessReviews`. Every authenticated user may
+ * submit reviews (`system:basic-user`).
+ *
+ * Errors: connection errors, or `forbidden` and `server-error` if the reviews themselves fail.
+ */
 export const askRights = async (connection: Connection, limit: LimitFunction, questions: readonly RightQuestion[], signal: AbortSignal): ReturnType<Cluster['may']> => {
 	const namespaces = new Set(questions.map(({namespace}) => namespace).filter(namespace => namespace !== null)).values().toArray();
 	const reviews = new Map(await Promise.all(namespaces.map(async namespace => [namespace, await limit(async () => rulesIn(connection, namespace, signal))] as const)));

@@ -18,10 +18,13 @@ import {whoAmI} from './who-am-i.ts';
 
 const accept = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
-/** Requests about objects at the same time. The pool has two sockets more, for the lists of records beside them; one that waits for a socket would count as silent. */
+/**
+ * The connection pool has two more sockets than this, reserved for listing release records. A request left waiting for
+ * a socket would run into the idle timeout.
+ */
 const atOnce = 10;
 
-/** Metadata of the object at a path; null when there is none. */
+/** Returns null if the resource does not exist. */
 const lookAt = async (connection: Connection, path: string, asked: Asked, signal: AbortSignal): Promise<Result<LiveObject | null>> => {
 	const read = await getJson(connection, {path, accept, asked}, signal);
 	if (!read.ok) {
@@ -29,20 +32,23 @@ const lookAt = async (connection: Connection, path: string, asked: Asked, signal
 	}
 
 	const object = liveObjectOf(read.value.value);
-	return object === null ? fail('server-error', `What answers at ${connection.server} sent an object without metadata.`, 'Check the server address of the context.') : ok(object);
+	return object === null ? fail('server-error', `The server at ${connection.server} returned a resource without metadata.`, 'Check the server address in the kubeconfig.') : ok(object);
 };
 
 /**
-The cluster beyond Helm's records, read through the session's connection.
-
-`discover` asks the server every time; everything else finds its kinds in the last discovery and asks anew for a kind that is not in it. A kind that no group serves has no objects, unless its group does not answer, which is a `server-error`. The kinds may be shared with what writes objects.
-*/
+ * Creates the client that reads everything in the cluster other than release records.
+ *
+ * `discover` always queries the server. Other methods use cached discovery and refresh it for unknown kinds. A kind
+ * that is not served has no resources, but an unavailable API group is a `server-error`. The discovery cache can be
+ * shared with the resource writer.
+ */
 export const createKubernetesCluster = (connection: Connection, place: Pick<KubernetesPlace, 'context' | 'server' | 'namespace'>, kinds: Kinds = createKinds(connection)): Cluster => {
 	const limit = pLimit(atOnce);
 
 	return {
 		async identity(signal) {
-			// Every plan starts and is verified here. Its printed commands name the context, which must still mean this cluster.
+			// This runs whenever a plan is built or verified. Printed commands name the context, so it must still point
+			// to this cluster.
 			const reloaded = connection.login.reload();
 			if (!reloaded.ok) {
 				return reloaded;

@@ -2,14 +2,14 @@ import type {Result} from '../../core/problem/problem.ts';
 import type {TerminalSharing} from '../../ports/session.ts';
 import type {Access} from './access.ts';
 
-/** One request and its answer as a trace records it: never a header, a body or a token. */
+/** A trace log entry for one HTTP request. It never contains headers, bodies or tokens. */
 export type Traced = {
 	readonly method: string;
 	readonly url: string;
-	/** Null when no answer came. */
+	/** Null if there was no response. */
 	readonly status: number | null;
 	readonly ms: number;
-	/** Bytes of body as they came over the wire. */
+	/** Response body size before decompression. */
 	readonly bytes: number;
 };
 
@@ -18,11 +18,11 @@ export type ConnectOptions = {
 	/** Resolves the same context again, to pick up renewed credentials. */
 	readonly reloadAccess?: () => Result<Access>;
 	readonly terminal?: TerminalSharing;
-	/** Milliseconds without a byte after which a request is given up; 0 means no limit. */
+	/** Idle timeout in milliseconds; 0 means no limit. */
 	readonly requestTimeout: number;
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	/** Called after every exchange; null for no trace. */
+	/** Called after every request. Null disables tracing. */
 	readonly onExchange: ((traced: Traced) => void) | null;
-	/** Waits between tries of a request that the server was too busy for; null for real time. */
+	/** Waits between retries. Null uses real timers. */
 	readonly sleep: ((milliseconds: number, signal: AbortSignal) => Promise<void>) | null;
 };

@@ -10,42 +10,50 @@ import {retryDelay, writeDelay} from './retry.ts';
 import {createRoute} from './route.ts';
 import {createSender, type Asking} from './sender.ts';
 
-/** The one way to a cluster's API server. */
+/** The HTTP client for all requests to the API server. */
 export type Connection = {
 	readonly server: string;
 	readonly login: Login;
 	/**
-	Reads a path of the API, packed where the server packs. Busy answers are tried again a few times, and a refused credential once with a fresh one.
-
-	`onHeaders` is called when the server begins to send what was asked for. An answer of any status is a value. Problems: `unreachable`, `timed-out`, `interrupted`, `unauthorized` and `kubeconfig-invalid` (no usable credentials), `server-error`.
-	*/
+	 * Sends a GET request, accepting gzip. Retries when the server is busy, and once with renewed credentials after a
+	 * 401.
+	 *
+	 * `onHeaders` is called when a successful response starts. A response with any HTTP status is an ok result.
+	 *
+	 * Errors: `unreachable`, `timed-out`, `interrupted`, `server-error`, and `unauthorized` or `kubeconfig-invalid` for
+	 * unusable credentials.
+	 */
 	readonly get: (path: string, accept: string, signal: AbortSignal, onHeaders: (() => void) | null) => Promise<Result<Answer>>;
 	/**
-	Sends an object to be applied server-side with `dryRun=All`, which this adds itself: nothing is changed, so it is tried again like a read.
-
-	`text` is JSON, which is YAML too. Problems as of `get`.
-	*/
+	 * Sends a server-side apply of the JSON in `text`, always with `dryRun=All`. It changes nothing, so retries and
+	 * errors are the same as for `get`.
+	 */
 	readonly dryRunApply: (path: string, query: Readonly<Record<string, string>>, text: string, signal: AbortSignal) => Promise<Result<Answer>>;
 	/**
-	Sends one write, without a signal: what has been sent cannot be taken back. Only what the server says that it has not looked at is sent again: 429, and 401 once with a fresh credential.
-
-	`text` is JSON. Problems as of `get`; after `unreachable`, `timed-out` and answers of 500 and above nobody knows whether it was done.
-	*/
+	 * Sends a write with a JSON body. It takes no abort signal because a sent write cannot be canceled.
+	 *
+	 * Only requests that the server did not process are retried: after a 429, and once with renewed credentials after a
+	 * 401. Errors are the same as for `get`. After `unreachable`, `timed-out` or a 5xx status, the write may or may not
+	 * have been applied.
+	 */
 	readonly write: (writing: Writing) => Promise<Result<Answer>>;
-	/** Asks for a review of the person's own rights (`selfsubjectrulesreviews`, `selfsubjectaccessreviews`) or of who they are (`selfsubjectreviews`): it is answered and not stored. Problems as of `get`. */
+	/**
+	 * Submits a review of the current user's permissions or identity. The server does not store reviews. Errors are the
+	 * same as for `get`.
+	 */
 	readonly review: (kind: 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews' | 'selfsubjectreviews', text: string, signal: AbortSignal) => Promise<Result<Answer>>;
 	/** Closes all sockets. */
 	readonly close: () => void;
 };
 
-/** One change to one object. A `PATCH` is a JSON patch. */
+/** A write to one resource. `PATCH` bodies use JSON Patch. */
 export type Writing = {readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE'; readonly path: string; readonly text: string};
 
 const realSleep = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
 	try {
 		await wait(milliseconds, undefined, {signal});
 	} catch {
-		// Aborted: the next exchange says so.
+		// The next request reports the abort.
 	}
 };
 
@@ -53,7 +61,7 @@ const never = new AbortController();
 
 const applyPatch = 'application/apply-patch+yaml';
 
-/** What is applied is tried only, by a dry run, and changes nothing. */
+/** Server-side apply is only ever sent as a dry run, so it does not count as a write. */
 const isWrite = ({method, body}: Asking): boolean => method !== 'GET' && body?.type !== applyPatch;
 
 const withoutCredentials = (proxy: URL | null): string | null => proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
@@ -88,10 +96,10 @@ const isCredentialRejected = (exchanged: Exchanged): boolean => exchanged.ok
 	: exchanged.why === 'network' && /alert (?:bad certificate|certificate|unknown ca)/v.test(exchanged.error.message);
 
 /**
-Makes the connection of a session: one `KubeConfig`, one agent whose sockets stay open, one time limit. Nothing is sent yet.
-
-Problem `kubeconfig-invalid`: a proxy or an auth-provider that cannot be used.
-*/
+ * Creates the session's connection, with one `KubeConfig`, keep-alive agent and timeout. Sends no requests.
+ *
+ * Fails with `kubeconfig-invalid` for an unusable proxy or auth-provider.
+ */
 export const connect = (options: ConnectOptions): Result<Connection> => {
 	const {access, environment, requestTimeout} = options;
 	const proxy = chooseProxy(access.server, access.cluster.proxyUrl, environment);

@@ -12,16 +12,19 @@ import {keepCredential} from './kept-credential.ts';
 import type {ExecPlugin} from './kubeconfig.ts';
 import {askOidc} from './oidc.ts';
 
-/** Where a user's changing credentials come from. */
+/** Supplies credentials that can change during a session. */
 export type CredentialSource = {
 	readonly get: (signal: AbortSignal) => Promise<Result<Credential>>;
-	/** After the server refused it; false when another reading would give the same. */
+	/** Called after the server rejects the credential. Returns false if fetching it again would give the same one. */
 	readonly renew: () => boolean;
 	/** Drops a credential that might not outlast a Helm run, while the user can still be prompted. */
 	readonly renewIfExpiring?: () => void;
 };
 
-/** A token file is read for every request: in a pod it is replaced while we run. When it cannot be read, the token beside it counts, as for client-go. */
+/**
+ * Reads the token file for every request, because the kubelet rotates it in a pod. Like client-go, falls back to the
+ * inline token if the file is unreadable.
+ */
 const tokenFileSource = (file: string, fallback: string | null): CredentialSource => ({
 	async get() {
 		let token: string | null;
@@ -53,7 +56,7 @@ const keptSource = (ask: (signal: AbortSignal) => Promise<Result<Credential>>): 
 	};
 };
 
-/** Requests queued behind a failed or cancelled login share its error for this long, instead of prompting one by one. */
+/** Requests queued behind a failed or canceled login share its error for this long, instead of prompting one by one. */
 const failedLoginCooldownMs = 2000;
 const expiringWithinMs = 10 * 60_000;
 const recentLoginMs = 60_000;
@@ -105,10 +108,10 @@ const execSource = (access: Access, plugin: ExecPlugin, {environment, terminal}:
 };
 
 /**
-The source of credentials that change while we run; null for users whose credentials stand in the kubeconfig, and for plain HTTP, over which client-go sends none.
-
-A token, password or client certificate in the kubeconfig goes before a plugin (`UpdateTransportConfig` of client-go's exec plugin).
-*/
+ * Returns null for static credentials in the kubeconfig, and for plain HTTP, over which client-go sends no credentials.
+ *
+ * A token, password or client certificate takes precedence over an exec plugin (`UpdateTransportConfig` in client-go).
+ */
 export const credentialSource = (access: Access, options: ConnectOptions): Result<CredentialSource | null> => {
 	const {user, server} = access;
 	if (server.startsWith('http:')) {
@@ -136,7 +139,7 @@ export const credentialSource = (access: Access, options: ConnectOptions): Resul
 		? ok(keptSource(async signal => askOidc(access.username ?? '', authProvider, {environment: options.environment, signal})))
 		: fail(
 			'kubeconfig-invalid',
-			`User ${access.username ?? ''} signs in by the auth-provider "${authProvider.name}", which kubectl and Helm no longer have (removed in Kubernetes 1.26).`,
-			'Get a fresh kubeconfig from your provider: it uses a credential plugin instead (kubelogin, gke-gcloud-auth-plugin).',
+			`User ${access.username ?? ''} uses the auth-provider "${authProvider.name}", which kubectl and Helm no longer support (removed in Kubernetes 1.26).`,
+			'Get a new kubeconfig from your provider that uses a credential plugin (kubelogin, gke-gcloud-auth-plugin).',
 		);
 };

@@ -2,7 +2,10 @@ import {isApiObject, textAt} from '../../core/object/api-value.ts';
 import {fail, type Problem} from '../../core/problem/problem.ts';
 import {parseAnswer, type Answer} from './answer.ts';
 
-/** Why a good status of a deletion is no word of an API server, which answers with a Status or with the object (seen on 1.37.2): a portal or a proxy has answered in its place, and nobody knows what became of it. Null for a word of it. */
+/**
+ * Checks that a successful DELETE returned a Status or the resource, as the API server does (verified on Kubernetes
+ * 1.37.2). Any other body came from a proxy or captive portal, so the outcome is unknown and an error is returned.
+ */
 export const deletionRefusal = (answer: Answer, server: string): Problem | null => {
 	const parsed = parseAnswer(answer, server);
 	if (!parsed.ok) {
@@ -11,5 +14,5 @@ export const deletionRefusal = (answer: Answer, server: string): Problem | null 
 
 	return isApiObject(parsed.value) && textAt(parsed.value, 'kind') !== null
 		? null
-		: fail('server-error', `What answers at ${server} sent something else than the answer to a deletion.`, 'Check the server address of the context.').problem;
+		: fail('server-error', `The server at ${server} returned an unexpected response to a delete request.`, 'Check the server address in the kubeconfig.').problem;
 };

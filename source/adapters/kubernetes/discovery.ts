@@ -8,7 +8,7 @@ import type {Asked} from './refusal.ts';
 
 type GroupVersion = {readonly apiVersion: string; readonly kinds: readonly ServedKind[]; readonly isStale: boolean};
 
-/** Asks for aggregated discovery (Kubernetes 1.26 and newer); older servers answer in the plain form. */
+/** Requests aggregated discovery (Kubernetes 1.26 and newer). Older servers respond in the legacy format. */
 const accept = [...['v2', 'v2beta1'].map(version => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`), 'application/json'].join(',');
 
 const asked: Asked = {
@@ -25,7 +25,7 @@ const apiVersionOf = (group: ApiObject, version: ApiObject): string => [textAt(g
 
 const isResource = ({kind, plural}: ServedKind): boolean => kind !== '' && plural !== '' && !plural.includes('/');
 
-/** Reads an APIGroupDiscoveryList. `Stale` marks an aggregated API that did not answer the API server. */
+/** Parses an APIGroupDiscoveryList. `Stale` marks an aggregated API that the API server could not reach. */
 const parseAggregated = (list: ApiObject): GroupVersion[] => objectsAt(list, 'items').flatMap(group => objectsAt(group, 'versions').map(version => {
 	const apiVersion = apiVersionOf(objectAt(group, 'metadata'), version);
 	const kinds = objectsAt(version, 'resources').map(resource => ({
@@ -37,7 +37,7 @@ const parseAggregated = (list: ApiObject): GroupVersion[] => objectsAt(list, 'it
 	return {apiVersion, kinds: kinds.filter(kind => isResource(kind)), isStale: version['freshness'] === 'Stale'};
 }));
 
-/** Reads one APIResourceList. A group that fails has no kinds; only a failure of the whole connection is a problem. */
+/** Fetches one APIResourceList. A failing group has no kinds; only a connection failure is an error. */
 const fetchGroupVersion = async (connection: Connection, apiVersion: string, signal: AbortSignal): Promise<Result<GroupVersion[]>> => {
 	const read = await getJson(connection, {path: pathOf(apiVersion), accept: 'application/json', asked}, signal);
 	if (!read.ok && ['interrupted', 'unauthorized', 'unreachable'].includes(read.problem.code)) {
@@ -57,7 +57,7 @@ const fetchGroups = async (connection: Connection, path: string, signal: AbortSi
 		return read;
 	}
 
-	// The body decides the form, because a proxy may drop the parameters of the content type.
+	// Detect the format from the body, because a proxy may drop the Content-Type parameters.
 	const body = isApiObject(read.value.value) ? read.value.value : {};
 	const aggregated = parseAggregated(body);
 	if (aggregated.length > 0) {
@@ -71,10 +71,10 @@ const fetchGroups = async (connection: Connection, path: string, signal: AbortSi
 };
 
 /**
-Asks the API server what it serves now. A group version that is stale, empty or unreadable is unanswered, never removed.
-
-Problems: those of a connection, `forbidden`, and `server-error` for an empty list of groups.
-*/
+ * Runs API discovery. A stale, empty or unreadable group version is reported as unavailable, never as removed.
+ *
+ * Errors: connection errors, `forbidden`, and `server-error` for an empty list of groups.
+ */
 export const discover = async (connection: Connection, signal: AbortSignal): Promise<Result<Discovery>> => {
 	const versions = combine(await Promise.all(['/api', '/apis'].map(async path => fetchGroups(connection, path, signal))));
 	return versions.ok

@@ -9,10 +9,11 @@ const drivers: Readonly<Record<string, 'secret' | 'configmap'>> = {
 };
 
 /**
-Where Helm would keep its records: `--driver` before `HELM_DRIVER`, else Secrets.
-
-Helm takes exactly these spellings, in this case (`pkg/action/action.go`; `unknown driver` seen on 3.22.0 and 4.3.1). Problem `driver-unsupported`: `sql` and `memory`, which live outside of the cluster, and what Helm does not know either.
-*/
+ * Resolves the storage driver from `--driver`, then `HELM_DRIVER`, defaulting to Secrets.
+ *
+ * Helm accepts exactly these case-sensitive spellings (`pkg/action/action.go`, verified on 3.22.0 and 4.3.1). Fails
+ * with `driver-unsupported` for unknown drivers and for `sql` and `memory`, which store releases outside the cluster.
+ */
 export const resolveDriver = (flag: string | null, environment: Readonly<Record<string, string | undefined>>): Result<'secret' | 'configmap'> => {
 	const named = flag ?? environment['HELM_DRIVER'] ?? '';
 	const by = flag === null ? 'HELM_DRIVER' : '--driver';
@@ -32,7 +33,7 @@ export const resolveDriver = (flag: string | null, environment: Readonly<Record<
 		}
 
 		default: {
-			return fail('driver-unsupported', `${by} is "${named}", which Helm does not know as a place for releases: it takes secret, secrets, configmap, configmaps, memory and sql.`, hint);
+			return fail('driver-unsupported', `${by} is "${named}", which is not a Helm storage driver. Helm accepts secret, secrets, configmap, configmaps, memory and sql.`, hint);
 		}
 	}
 };

@@ -15,14 +15,15 @@ const refused = (code: Extract<ApplyAnswer, {readonly kind: 'refused'}>['code'],
 	verb: null,
 });
 
-/** What a dry run needs; `namespace` is where a namespaced object without a namespace is. */
+/** `namespace` is the default for namespaced resources that do not specify one. */
 export type DryRunWorld = {readonly connection: Connection; readonly kinds: Kinds; readonly namespace: string};
 
 /**
-Asks the API server what Helm's server-side apply of one object would make of it, and changes nothing.
-
-The request is Helm 4's own (`patchResourceServerSide` in `pkg/kube/client.go`, 4.3.1: manager `helm`, strict field validation) with a dry run of all stages. A kind that is not served in the very version is refused as Helm would refuse it.
-*/
+ * Runs Helm's server-side apply of one resource as a dry run.
+ *
+ * The request matches Helm 4.3.1's (`patchResourceServerSide` in `pkg/kube/client.go`): field manager `helm` and strict
+ * field validation. As in Helm, a kind that is not served in the exact API version is rejected.
+ */
 export const dryRunApply = async ({connection, kinds, namespace}: DryRunWorld, {object, force, manager}: DryRunQuery, signal: AbortSignal): Promise<Result<ApplyAnswer>> => {
 	const value = isApiObject(object) ? object : {};
 	const metadata = objectAt(value, 'metadata');
@@ -44,7 +45,7 @@ export const dryRunApply = async ({connection, kinds, namespace}: DryRunWorld, {
 
 	const resource: Resource = {served: found.value, namespace: found.value.namespaced ? textAt(metadata, 'namespace') ?? namespace : null};
 	if (![name, ...resource.namespace === null ? [] : [resource.namespace]].every(isPathSegment)) {
-		return refused('invalid', `"${name}" in namespace "${resource.namespace ?? ''}" is no name that an object can have`);
+		return refused('invalid', `invalid resource name "${name}" or namespace "${resource.namespace ?? ''}"`);
 	}
 
 	const answered = await connection.dryRunApply(objectPath(resource, name), {fieldManager: manager, force: String(force), fieldValidation: 'Strict'}, JSON.stringify(object), signal);

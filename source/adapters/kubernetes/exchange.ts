@@ -5,33 +5,34 @@ import type {Readable} from 'node:stream';
 import zlib from 'node:zlib';
 import type {Route} from './route.ts';
 
-/** One request as it goes over the wire. */
 export type Exchange = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
 	readonly route: Route;
-	/** Path and query, after the route's base. */
+	/** Path and query string, appended to `route.base`. */
 	readonly path: string;
 	readonly headers: http.OutgoingHttpHeaders;
 	/** TLS options, credentials and, for SOCKS, the agent. */
 	readonly options: https.RequestOptions;
 	readonly body: string | null;
-	/** Milliseconds without a byte after which it is given up; 0 means no limit. */
+	/** Idle timeout in milliseconds; 0 means no limit. */
 	readonly idle: number;
 	readonly signal: AbortSignal;
-	/** Called when an answer of status 200 begins; null for nobody. */
+	/** Called when the headers of a 200 response arrive. */
 	readonly onHeaders: (() => void) | null;
 };
 
-/** What came back, unpacked; or why nothing did. `reused` says whether the connection had served before. */
+/**
+ * The decompressed response, or the reason for failure. `reused` is true if the socket had served an earlier request.
+ */
 export type Exchanged =
 	| {readonly ok: true; readonly status: number; readonly headers: IncomingHttpHeaders; readonly body: Buffer; readonly wireBytes: number}
 	| {readonly ok: false; readonly why: 'aborted' | 'idle' | 'too-big'}
 	| {readonly ok: false; readonly why: 'network'; readonly error: Error; readonly reused: boolean};
 
-/** More than a page of metadata or one object can be; a string of more could not be held. */
+/** Larger than any page of metadata or single resource, and within V8's limit on string length. */
 export const maxAnswerBytes = 256 * 1024 * 1024;
 
-/** Bytes that are unpacked in one go: each piece is a trip to another thread and back, and a list of a fleet is megabytes. */
+/** Each chunk is a round trip to the thread pool and large lists are several megabytes, so use big chunks. */
 const piece = 256 * 1024;
 
 /** Client-go's limit for opening a connection, which applies whatever the request timeout is. */
@@ -42,7 +43,7 @@ const maxTimerMs = (2 ** 31) - 1;
 
 const unpacked = (response: IncomingMessage): Readable => response.headers['content-encoding'] === 'gzip' ? response.pipe(zlib.createGunzip({chunkSize: piece})) : response;
 
-/** Listens to the answer's body; `alive` is called for every piece, and `finish` once. */
+/** Reads the response body, calling `resetIdleTimer` for every chunk and `finish` at the end. */
 const receive = (response: IncomingMessage, alive: () => void, finish: (outcome: Exchanged) => void): void => {
 	const chunks: Buffer[] = [];
 	let size = 0;
@@ -82,10 +83,10 @@ const receive = (response: IncomingMessage, alive: () => void, finish: (outcome:
 };
 
 /**
-Sends one request and takes its answer whole. Never rejects.
-
-The time limit counts from byte to byte, so a long list over a slow line is no failure, and a server that falls silent is one.
-*/
+ * Sends one request and buffers the response. Never rejects.
+ *
+ * The timeout restarts whenever data arrives, so a long list over a slow link succeeds and a stalled server fails.
+ */
 export const exchange = async ({method, route, path, headers, options, body, idle, signal, onHeaders}: Exchange): Promise<Exchanged> => new Promise(resolve => {
 	if (signal.aborted) {
 		resolve({ok: false, why: 'aborted'});
@@ -98,7 +99,7 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 			...options,
 			...route.agent !== null && {agent: route.agent},
 			method,
-			// Said in so many words, since the SOCKS agent otherwise forgets it and never uses a connection again.
+			// Without an explicit protocol, the SOCKS agent never reuses a connection.
 			protocol: route.secure ? 'https:' : 'http:',
 			host: route.host,
 			port: route.port,
@@ -106,7 +107,7 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 			headers: {...headers, ...route.headers},
 		});
 	} catch (error) {
-		// A header or a certificate that Node refuses before anything is sent.
+		// Node rejected a header or certificate before sending anything.
 		resolve({
 			ok: false,
 			why: 'network',
@@ -152,7 +153,8 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 		});
 	});
 	request.once('socket', socket => {
-		// Of a kept connection listeners would never fire, and pile up. Node says so itself only of one that was idle, and not of one that a waiting request gets as soon as another is done.
+		// On a reused socket, connect listeners would never fire and would leak. Node sets `reusedSocket` only for idle
+		// sockets, not for one passed directly to a queued request.
 		const isSecuring = 'secureConnecting' in socket && socket.secureConnecting === true;
 		isKept = request.reusedSocket || (!socket.connecting && !isSecuring);
 		if (socket.connecting) {

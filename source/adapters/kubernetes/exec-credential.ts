@@ -1,12 +1,12 @@
 import {readYaml} from '../../core/manifest/read-yaml.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
-/** What a request proves itself with. */
+/** A bearer token, a client certificate, or both. */
 export type Credential = {
 	readonly token: string | null;
-	/** PEM. */
+	/** PEM-encoded client certificate and key. */
 	readonly certificate: {readonly cert: string; readonly key: string} | null;
-	/** Milliseconds since the epoch; null when it holds until the server refuses it. */
+	/** Expiry in milliseconds since the epoch. Null means valid until the server rejects it. */
 	readonly expires: number | null;
 };
 
@@ -15,10 +15,12 @@ type Fields = Readonly<Record<string, unknown>>;
 const textOf = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
 
 /**
-Reads what a credential plugin printed (an `ExecCredential` with a status).
-
-Problem `unauthorized`, as the end of a sentence about the plugin, by the rules of client-go (`plugin/pkg/client/auth/exec/exec.go`): the version must be the configured one, and a token or a certificate with its key must be there.
-*/
+ * Parses the `ExecCredential` that a credential plugin printed.
+ *
+ * As in client-go (`plugin/pkg/client/auth/exec/exec.go`), it must have the configured API version and either a token
+ * or a certificate and key. Otherwise fails with `unauthorized` and a clause for the caller to append to its own
+ * message.
+ */
 export const readExecCredential = (output: string, apiVersion: string): Result<Credential> => {
 	if (output.trim() === '') {
 		return fail('unauthorized', 'it printed nothing');
@@ -37,11 +39,11 @@ export const readExecCredential = (output: string, apiVersion: string): Result<C
 	}
 
 	if (printed?.['kind'] !== 'ExecCredential') {
-		return fail('unauthorized', 'what it printed is no ExecCredential');
+		return fail('unauthorized', 'its output is not an ExecCredential');
 	}
 
 	if (printed['apiVersion'] !== apiVersion) {
-		return fail('unauthorized', `it answered in ${String(printed['apiVersion'])}, and the kubeconfig asks for ${apiVersion}`);
+		return fail('unauthorized', `it returned apiVersion ${String(printed['apiVersion'])}, but the kubeconfig specifies ${apiVersion}`);
 	}
 
 	const status = (printed['status'] ?? {}) as Fields;

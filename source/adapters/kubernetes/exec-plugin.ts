@@ -11,7 +11,10 @@ const apiVersions: ReadonlySet<string> = new Set(['client.authentication.k8s.io/
 
 const authorityData = (cluster: KubeconfigCluster): string | null => cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
 
-/** `KUBERNETES_EXEC_INFO`: always the version, and the cluster where the plugin asks for it (keys of `ExecCredential` of client-go 0.37.2). */
+/**
+ * Builds `KUBERNETES_EXEC_INFO`, with cluster details if `provideClusterInfo` is set. The keys follow `ExecCredential`
+ * in client-go 0.37.2.
+ */
 const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Access, interactive: boolean): string => {
 	const authority = plugin.provideClusterInfo ? authorityData(cluster) : null;
 	return JSON.stringify({
@@ -36,11 +39,10 @@ const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Acc
 
 const signIn = 'Follow the plugin\'s instructions to sign in, then try again.';
 
-/** Says in words why a run gave no credential. */
 const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly code: 0}>, command: string, plugin: ExecPlugin): ReturnType<typeof fail> => {
 	switch (run.end) {
 		case 'aborted': {
-			return fail('interrupted', `The credential plugin ${command} was stopped.`);
+			return fail('interrupted', `The credential plugin ${command} was interrupted.`);
 		}
 
 		case 'too-much-output': {
@@ -50,23 +52,27 @@ const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly
 		case 'not-started': {
 			return fail(
 				'kubeconfig-invalid',
-				`The credential plugin ${command} of the kubeconfig cannot be started: ${fileErrorWords(run.error)}.`,
+				`Cannot start the kubeconfig's credential plugin ${command}: ${fileErrorWords(run.error)}.`,
 				plugin.installHint ?? 'Install it, or correct the command in the kubeconfig.',
 			);
 		}
 
 		case 'exited': {
 			const said = run.stderr.trim();
-			return fail('unauthorized', `The credential plugin ${command} failed (${run.code === null ? `ended by ${run.signal}` : `exit code ${run.code}`})${said === '' ? '.' : `: ${said}`}`, signIn);
+			return fail('unauthorized', `The credential plugin ${command} failed (${run.code === null ? `terminated by ${run.signal}` : `exit code ${run.code}`})${said === '' ? '.' : `: ${said}`}`, signIn);
 		}
 	}
 };
 
 /**
-Asks the kubeconfig's credential plugin for a credential, by the protocol of `client.authentication.k8s.io`.
-
-The plugin gets the kubeconfig's variables and `KUBERNETES_EXEC_INFO`, and our standard input if that is a terminal and `interactiveMode` allows it. Problems: `kubeconfig-invalid` (no such program, an unknown version, or one that needs a terminal and has none), `unauthorized` (it failed or printed no credential), `interrupted`.
-*/
+ * Gets a credential from the kubeconfig's exec plugin, using the `client.authentication.k8s.io` protocol.
+ *
+ * The plugin receives its configured `env` and `KUBERNETES_EXEC_INFO`. It inherits stdin if that is a terminal and
+ * `interactiveMode` allows it.
+ *
+ * Errors: `kubeconfig-invalid` (missing program, unsupported version, or no terminal when one is required),
+ * `unauthorized` (the plugin failed or returned no credential), `interrupted`.
+ */
 export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environment, terminal, signal}: {
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	readonly terminal: PluginTerminal;
@@ -80,8 +86,8 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 	if (apiVersion === null || !apiVersions.has(apiVersion)) {
 		return fail(
 			'kubeconfig-invalid',
-			`The credential plugin ${command} is configured with ${apiVersion === null ? 'no apiVersion' : `apiVersion ${apiVersion}`}, which kubectl does not take either.`,
-			'Get a fresh kubeconfig; it should say client.authentication.k8s.io/v1 or v1beta1.',
+			`The credential plugin ${command} is configured with ${apiVersion === null ? 'no apiVersion' : `apiVersion ${apiVersion}`}, which kubectl also rejects.`,
+			'Get a new kubeconfig that uses client.authentication.k8s.io/v1 or v1beta1.',
 		);
 	}
 
@@ -119,5 +125,5 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 	}
 
 	const credential = readExecCredential(run.stdout, apiVersion);
-	return credential.ok ? credential : fail('unauthorized', `The credential plugin ${command} gave no credential: ${credential.problem.message}.`, signIn);
+	return credential.ok ? credential : fail('unauthorized', `The credential plugin ${command} returned no credential: ${credential.problem.message}.`, signIn);
 };

@@ -8,12 +8,11 @@ import {liveValue} from './live-value.ts';
 import {statusOf, type Asked} from './refusal.ts';
 import {askedAbout, objectPath, type Resource} from './resource.ts';
 
-/** What was read of one object, or why nothing was. */
 export type Answered = Result<LiveAnswer>;
 
 export const absent: Answered = ok({found: 'absent'});
 
-/** The object in an answer that should be one. Problems: the server's refusal in words, `server-error` for something else than the object. */
+/** Fails on an error status, or with `server-error` if the body is not a Kubernetes resource. */
 export const objectIn = (answer: Answer, {resource, verb, name}: {readonly resource: Resource; readonly verb: Asked['verb']; readonly name: string}, server: string): Result<JsonValue> => {
 	const parsed = jsonIn(answer, askedAbout(resource, verb, name), server);
 	if (!parsed.ok) {
@@ -21,10 +20,10 @@ export const objectIn = (answer: Answer, {resource, verb, name}: {readonly resou
 	}
 
 	const value = liveValue(parsed.value, resource.served);
-	return value === null ? fail('server-error', `What answers at ${server} sent something else than ${resource.served.kind} ${name}.`, 'Check the server address of the context.') : ok(value);
+	return value === null ? fail('server-error', `The server at ${server} returned an unexpected response for ${resource.served.kind} ${name}.`, 'Check the server address in the kubeconfig.') : ok(value);
 };
 
-/** One object; null where the server does not know the very kind any more. */
+/** Fetches one resource. Returns null if the server no longer serves its kind. */
 export const getObject = async (connection: Connection, resource: Resource, name: string, signal: AbortSignal): Promise<Answered | null> => {
 	const answered = await connection.get(objectPath(resource, name), 'application/json', signal, null);
 	if (!answered.ok) {
@@ -32,7 +31,7 @@ export const getObject = async (connection: Connection, resource: Resource, name
 	}
 
 	if (answered.value.status === 404) {
-		// A kind that is not served answers with a Status too, but with one that names no object (seen on 1.37.2).
+		// The 404 Status for a kind that is not served has no resource name (verified on Kubernetes 1.37.2).
 		return statusOf(answered.value.text).name === null ? null : absent;
 	}
 

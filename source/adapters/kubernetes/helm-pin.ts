@@ -1,21 +1,27 @@
 import type {Overrides} from './overrides.ts';
 
-/** The flags of printed Helm commands, and the environment of the Helm that we run. That Helm gets a private kubeconfig in place of the flags. */
+/**
+ * Points Helm at the session's cluster. The flags are for printed commands; Helm subprocesses get the environment and a
+ * private kubeconfig instead.
+ */
 export type HelmPin = {
-	/** Flags in `--name=value` form, without the namespace (which is each command's own) and without the token. */
+	/** Flags in `--name=value` form. Excludes the token and the namespace, which each command sets itself. */
 	readonly arguments: readonly string[];
-	/** The whole environment for Helm: ours without `HELM_KUBE…` and `HELM_NAMESPACE`, with `KUBECONFIG` and `HELM_DRIVER` set. `HELM_KUBETOKEN` stays: a flag would stand in the process list. */
+	/**
+	 * Our environment without `HELM_KUBE*` and `HELM_NAMESPACE`, and with `KUBECONFIG` and `HELM_DRIVER` set.
+	 * `HELM_KUBETOKEN` is kept because a flag would expose the token in the process list.
+	 */
 	readonly environment: Readonly<Record<string, string>>;
 };
 
-/** What the pin is made from. `kubeconfigFlag` is set when the person gave `--kubeconfig`, so that a printed command holds elsewhere too. */
+/** `kubeconfigFlag` is set if the user passed `--kubeconfig`, so that printed commands also work in another shell. */
 export type HelmPinInput = {
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	readonly overrides: Overrides;
 	readonly context: string | null;
 	readonly driver: 'secret' | 'configmap';
 	readonly kubeconfigFlag: string | null;
-	/** Files that were read, absolute; empty in a pod without a kubeconfig. */
+	/** Absolute paths of the loaded files. Empty in a pod without a kubeconfig. */
 	readonly kubeconfigFiles: readonly string[];
 	readonly listDelimiter: string;
 };
@@ -23,7 +29,10 @@ export type HelmPinInput = {
 // With `KUBERNETES_SERVICE_HOST`, client-go replaces a server of http://localhost:8080 with the pod's own cluster.
 const choosesCluster = (name: string): boolean => name.startsWith('HELM_KUBE') || ['HELM_NAMESPACE', 'KUBECONFIG', 'KUBERNETES_SERVICE_HOST'].includes(name);
 
-/** Builds the pin. `HELM_KUBEAPISERVER` beats even `--kube-context`, which is why nothing of the kind stays in the environment (seen on 3.22.0 and 4.3.1). */
+/**
+ * Removes every variable that selects a cluster, because `HELM_KUBEAPISERVER` overrides even `--kube-context` (verified
+ * on Helm 3.22.0 and 4.3.1).
+ */
 export const pinHelm = ({environment, overrides, context, driver, kubeconfigFlag, kubeconfigFiles, listDelimiter}: HelmPinInput): HelmPin => ({
 	arguments: [
 		...kubeconfigFlag === null ? [] : [`--kubeconfig=${kubeconfigFlag}`],

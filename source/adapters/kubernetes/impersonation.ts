@@ -3,13 +3,15 @@ import type {Impersonation} from './kubeconfig.ts';
 
 const encoded = (character: string): string => [...Buffer.from(character)].map(byte => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
 
-// Besides letters and digits, what a header's name may hold (RFC 9110 token), without `%`.
+// Punctuation allowed in a header name (an RFC 9110 token), excluding `%`.
 const legal: ReadonlySet<string> = new Set('!#$&\'*+-.^_`|~');
 
-/** A key of `as-user-extra` as a header name can carry it: everything else is percent-encoded (`transport/round_trippers.go` of client-go). */
+/**
+ * Percent-encodes an `as-user-extra` key for use in a header name, as client-go does (`transport/round_trippers.go`).
+ */
 const headerKey = (key: string): string => Array.from(key, character => /[0-9a-z]/iv.test(character) || legal.has(character) ? character : encoded(character)).join('');
 
-/** The headers that ask the API server to act as somebody else, groups, uid and extra fields included; empty without a user. */
+/** Returns no headers unless a user is being impersonated. */
 export const impersonationHeaders = ({user, uid, groups, extra}: Impersonation): Readonly<Record<string, string | readonly string[]>> => user === null
 	? {}
 	: {

@@ -6,7 +6,6 @@ import type {Overrides} from './overrides.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Where a pod finds its service account. */
 export const serviceAccountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 const isFile = (file: string): boolean => {
@@ -17,12 +16,12 @@ const isFile = (file: string): boolean => {
 	}
 };
 
-/** Whether this runs in a pod with a service account, by client-go's test (`Possible` of `tools/clientcmd/client_config.go`). */
+/** Detects a pod with a service account, as client-go does (`Possible` in `tools/clientcmd/client_config.go`). */
 export const inClusterPossible = (environment: Environment, folder: string): boolean => (environment['KUBERNETES_SERVICE_HOST'] ?? '') !== ''
 	&& (environment['KUBERNETES_SERVICE_PORT'] ?? '') !== ''
 	&& isFile(path.join(folder, 'token'));
 
-/** The pod's own namespace: `POD_NAMESPACE`, else the service account's file; null when neither says one. */
+/** Reads `POD_NAMESPACE`, falling back to the service account's namespace file. Returns null if neither is set. */
 export const inClusterNamespace = (environment: Environment, folder: string): string | null => {
 	const named = environment['POD_NAMESPACE'] ?? '';
 	if (named !== '') {
@@ -37,7 +36,9 @@ export const inClusterNamespace = (environment: Environment, folder: string): st
 	}
 };
 
-/** The way to the cluster that a pod runs in. Of the overrides, the token, the CA file and impersonation apply. */
+/**
+ * Builds connection settings from the pod's service account. Only the token, CA file and impersonation overrides apply.
+ */
 export const inClusterAccess = (environment: Environment, folder: string, overrides: Overrides): Access => {
 	const host = environment['KUBERNETES_SERVICE_HOST']!;
 	const server = `https://${host.includes(':') ? `[${host}]` : host}:${environment['KUBERNETES_SERVICE_PORT']!}`;

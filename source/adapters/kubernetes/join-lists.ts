@@ -4,10 +4,12 @@ import {compareVersions} from '../../core/object/compare-versions.ts';
 const keyOf = (object: StoredObject): string => object.uid ?? `${object.namespace}/${object.name}`;
 
 /**
-Joins two lists that were read one after the other: an object in both counts once, in its newer state and in its place in the first.
-
-A record can be in both when its status changed in between. Where versions do not compare, the later list wins. Only the first, which is by far the shorter one of a fleet, is put into a map.
-*/
+ * Merges two consecutive lists of release records. A record whose status changed between the reads appears in both; the
+ * newer version is kept, at its position in the first list.
+ *
+ * If the resourceVersions are not comparable, the second list wins. Only the first list is indexed because it is
+ * usually much shorter.
+ */
 export const joinLists = (first: readonly StoredObject[], second: readonly StoredObject[]): readonly StoredObject[] => {
 	const joined = [...first];
 	const places = new Map(first.map((object, place) => [keyOf(object), place]));

@@ -1,21 +1,20 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Credential} from './exec-credential.ts';
 
-/** A source of credentials that keeps the last one while it holds. */
 export type KeptCredential = {
-	/** The credential that holds now, asked for where none does. Requests at the same time share one asking. */
+	/** Returns the cached credential if it is still valid, or fetches a new one. Concurrent callers share one fetch. */
 	readonly get: (signal: AbortSignal) => Promise<Result<Credential>>;
-	/** Drops the kept one: the server refused it. */
+	/** Clears the cache after the server rejects the credential. */
 	readonly forget: () => void;
 };
 
 type Asking = {readonly answer: Promise<Result<Credential>>; readonly stop: AbortController; waiting: number};
 
 /**
-Keeps what `ask` gave until it expires, by the clock `now` (milliseconds since the epoch).
-
-One asking serves all who wait; it is stopped when the last of them gives up. A failure is not kept: the next request asks again.
-*/
+ * Caches a credential until it expires. `now` returns milliseconds since the epoch.
+ *
+ * A shared fetch is aborted when its last caller cancels. Failures are not cached.
+ */
 export const keepCredential = (ask: (signal: AbortSignal) => Promise<Result<Credential>>, now: () => number): KeptCredential => {
 	let kept: Credential | null = null;
 	let asking: Asking | null = null;
@@ -36,7 +35,7 @@ export const keepCredential = (ask: (signal: AbortSignal) => Promise<Result<Cred
 		shared.waiting += 1;
 		const given = Promise.withResolvers<Result<Credential>>();
 		const abort = (): void => {
-			given.resolve(fail('interrupted', 'The request was stopped.'));
+			given.resolve(fail('interrupted', 'The request was interrupted.'));
 		};
 
 		signal.addEventListener('abort', abort);
@@ -55,7 +54,7 @@ export const keepCredential = (ask: (signal: AbortSignal) => Promise<Result<Cred
 	return {
 		async get(signal) {
 			if (signal.aborted) {
-				return fail('interrupted', 'The request was stopped.');
+				return fail('interrupted', 'The request was interrupted.');
 			}
 
 			if (kept !== null && (kept.expires === null || kept.expires > now())) {

@@ -4,22 +4,26 @@ import type {Cluster, Discovery, ServedKind} from '../../ports/cluster.ts';
 import type {Connection} from './connection.ts';
 import {discover} from './discovery.ts';
 
-/** A kind as a manifest names it. */
 export type KindName = {readonly apiVersion: string; readonly kind: string};
 
-/** A served kind; null for one that is gone, which has no objects. Problem `server-error` when its group does not answer. */
+/**
+ * Null if the kind is not served and so has no resources. Fails with `server-error` if its API group is unavailable.
+ */
 export type FoundKind = Result<ServedKind | null>;
 
 export type Kinds = {
-	/** Asks the server every time. */
+	/** Runs discovery, bypassing the cache. */
 	readonly discover: Cluster['discover'];
-	/** Gives what finds kinds: in the last discovery where it holds all of the wanted ones, else in a new one. Problems: those of discovery. */
+	/**
+	 * Returns a function that looks up kinds. Runs discovery first unless the cache has all the requested kinds, and
+	 * fails if discovery does.
+	 */
 	readonly finder: (wanted: readonly KindName[], signal: AbortSignal) => Promise<Result<(wanted: KindName) => FoundKind>>;
-	/** Forgets the last discovery: something in it turned out to be gone. */
+	/** Clears the cache after a kind turns out to be no longer served. */
 	readonly forget: () => void;
 };
 
-/** The very version, else another one of the kind that is served: the objects are the same ones. */
+/** Prefers the exact API version, then any other served version, since all versions expose the same resources. */
 const served = ({kinds, unanswered}: Discovery, {apiVersion, kind}: KindName): ServedKind | null => {
 	const candidates = kinds.filter(candidate => candidate.kind === kind && groupOf(candidate.apiVersion) === groupOf(apiVersion));
 	return candidates.find(candidate => candidate.apiVersion === apiVersion)
@@ -31,11 +35,11 @@ const find = (discovery: Discovery, wanted: KindName): FoundKind => {
 	const found = served(discovery, wanted);
 	const group = groupOf(wanted.apiVersion);
 	return found === null && discovery.unanswered.some(version => groupOf(version) === group)
-		? fail('server-error', `The API ${wanted.apiVersion} does not answer, so nothing of kind ${wanted.kind} can be looked at.`, 'Its own server may be down: kubectl get apiservices names it.')
+		? fail('server-error', `The API ${wanted.apiVersion} is unavailable, so ${wanted.kind} resources cannot be read.`, 'Its extension API server may be down. Check with kubectl get apiservices.')
 		: ok(found);
 };
 
-/** What a server serves, asked when it must be known. */
+/** Creates a cache that runs API discovery on demand. */
 export const createKinds = (connection: Connection): Kinds => {
 	let last: Discovery | null = null;
 	let asking: {readonly signal: AbortSignal; readonly answer: Promise<Result<Discovery>>} | null = null;
@@ -48,7 +52,7 @@ export const createKinds = (connection: Connection): Kinds => {
 		return found;
 	};
 
-	/** Questions that come together, of one piece of work, share one answer. */
+	/** Concurrent calls with the same abort signal share one discovery request. */
 	const askTogether: Cluster['discover'] = async signal => {
 		if (asking?.signal !== signal) {
 			asking = {signal, answer: ask(signal)};

@@ -5,19 +5,24 @@ import type {Access} from './access.ts';
 import type {CredentialSource} from './credential-source.ts';
 import {ProblemError} from './problem-error.ts';
 
-/** The name by which the Kubernetes client finds our authenticator; it never leaves the process. */
+/** The name under which our authenticator is registered with the Kubernetes client. It is never sent or stored. */
 const ownProvider = 'helm-triage';
 
 type Headers = Readonly<Record<string, string>>;
 
-/** SOCKS in the words of its agent: a proxy that resolves names itself, as Go's does. */
+/** Rewrites `socks5:` to `socks5h:` so that the proxy resolves host names, as it does for Go clients. */
 const socksAddress = (proxy: URL | null): string | undefined => proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/v, 'socks5h:') : undefined;
 
 /**
-The Kubernetes client's `KubeConfig` for one cluster and one user.
-
-It is filled from what we resolved, since its own loader lacks forms that kubectl reads: a missing file in `KUBECONFIG`, entries that two files share, `tokenFile`, impersonated groups. It refuses plain HTTP unless verification is off, and ignores the authority of a context without user; both are answered here. Data in the kubeconfig goes before files, as for client-go. Changing credentials come through its extension point, an authenticator, which throws a `ProblemError`.
-*/
+ * Builds the Kubernetes client's `KubeConfig` for one cluster and user.
+ *
+ * The client's own loader is not used because it lacks features of kubectl: missing files in `KUBECONFIG`, entries
+ * defined in two files, `tokenFile` and impersonated groups. This also works around the client rejecting plain HTTP
+ * unless TLS verification is off, and ignoring the CA of a context without a user.
+ *
+ * As in client-go, inline data takes precedence over files. Renewable credentials come from a custom authenticator,
+ * which throws `AuthenticatorError` on failure.
+ */
 export const kubeConfigOf = ({server, cluster, user}: Access, source: CredentialSource | null, proxy: URL | null): KubeConfig => {
 	const secure = server.startsWith('https:');
 	const config = new KubeConfig();

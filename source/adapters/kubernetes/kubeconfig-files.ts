@@ -12,13 +12,13 @@ import {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The kubeconfig files that kubectl and Helm would look at, and who named them. */
+/** The kubeconfig paths that kubectl and Helm would use, and the setting they came from. */
 export type KubeconfigSource = {
 	readonly from: '--kubeconfig' | 'KUBECONFIG' | 'home';
 	readonly paths: readonly string[];
 };
 
-/** What was read: the files that exist, in order, as absolute paths. */
+/** The merged kubeconfig. `files` has the absolute paths of the files that exist, in load order. */
 export type LoadedKubeconfig = {
 	readonly config: Kubeconfig;
 	readonly files: readonly string[];
@@ -53,7 +53,7 @@ export const readKubeconfigText = (file: string): string => {
 	return text;
 };
 
-/** Which kubeconfig files count: `--kubeconfig` alone, else the list in `KUBECONFIG`, else the one in the home folder. */
+/** Uses `--kubeconfig`, then the list in `KUBECONFIG`, then `~/.kube/config`. */
 export const kubeconfigSource = (explicit: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): KubeconfigSource => {
 	if (explicit !== null && explicit !== '') {
 		return {from: '--kubeconfig', paths: [path.resolve(explicit)]};
@@ -68,12 +68,14 @@ export const kubeconfigSource = (explicit: string | null, environment: Environme
 	return {from: 'home', paths: file === undefined ? [] : [file]};
 };
 
-/** A plugin named by a path is looked for beside the kubeconfig; a bare name stays for PATH (`tools/clientcmd/loader.go`). */
+/**
+ * A plugin path is relative to the kubeconfig; a bare command name is looked up in PATH (`tools/clientcmd/loader.go`).
+ */
 const execBeside = (exec: ExecPlugin | null, absolute: (name: string | null) => string | null): ExecPlugin | null => exec === null || path.basename(exec.command ?? '') === (exec.command ?? '')
 	? exec
 	: {...exec, command: absolute(exec.command)};
 
-/** Paths in a kubeconfig count from the folder that it is in. */
+/** Paths in a kubeconfig are relative to its directory. */
 const withAbsolutePaths = (config: Kubeconfig, file: string): Kubeconfig => {
 	const absolute = (name: string | null): string | null => name === null ? null : path.resolve(path.dirname(file), name);
 	return {
@@ -91,10 +93,10 @@ const withAbsolutePaths = (config: Kubeconfig, file: string): Kubeconfig => {
 };
 
 /**
-Reads and joins the kubeconfig files. A file of a list that does not exist is skipped, as kubectl does; one that was named by `--kubeconfig` must exist.
-
-Problem `kubeconfig-invalid`: a file that cannot be read or is no kubeconfig, with its path.
-*/
+ * Loads and merges kubeconfig files. As in kubectl, a missing file is skipped unless it was passed with `--kubeconfig`.
+ *
+ * Fails with `kubeconfig-invalid` for an unreadable or invalid file.
+ */
 export const loadKubeconfig = (source: KubeconfigSource): Result<LoadedKubeconfig> => {
 	const configs: Kubeconfig[] = [];
 	const files: string[] = [];
@@ -109,7 +111,7 @@ export const loadKubeconfig = (source: KubeconfigSource): Result<LoadedKubeconfi
 				continue;
 			}
 
-			return fail('kubeconfig-invalid', `Cannot read the kubeconfig ${file}: ${fileErrorWords(error)}.`, source.from === 'home' ? 'Pass another one with --kubeconfig.' : `Correct ${source.from}.`);
+			return fail('kubeconfig-invalid', `Cannot read the kubeconfig ${file}: ${fileErrorWords(error)}.`, source.from === 'home' ? 'Pass another file with --kubeconfig.' : `Check the path in ${source.from}.`);
 		}
 
 		const parsed = parseKubeconfig(contents);

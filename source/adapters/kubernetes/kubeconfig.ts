@@ -7,7 +7,7 @@ export type KubeconfigCluster = {
 	readonly tlsServerName: string | null;
 	readonly insecure: boolean;
 	readonly caFile: string | null;
-	/** Base64 of PEM. */
+	/** Base64-encoded PEM. */
 	readonly caData: string | null;
 	readonly proxyUrl: string | null;
 	readonly disableCompression: boolean;
@@ -15,7 +15,7 @@ export type KubeconfigCluster = {
 	readonly execConfig: unknown;
 };
 
-/** A credential plugin as a kubeconfig names it. */
+/** The `exec` section of a kubeconfig user. */
 export type ExecPlugin = {
 	readonly apiVersion: string | null;
 	readonly command: string | null;
@@ -23,11 +23,11 @@ export type ExecPlugin = {
 	readonly env: ReadonlyArray<{readonly name: string; readonly value: string}>;
 	readonly installHint: string | null;
 	readonly provideClusterInfo: boolean;
-	/** `Never`, `IfAvailable` or `Always`; null where the file leaves it out. */
+	/** `Never`, `IfAvailable` or `Always`; null if unset. */
 	readonly interactiveMode: string | null;
 };
 
-/** Whom a user acts as (`as`, `as-uid`, `as-groups`, `as-user-extra`). */
+/** The `as`, `as-uid`, `as-groups` and `as-user-extra` fields of a kubeconfig user. */
 export type Impersonation = {
 	readonly user: string | null;
 	readonly uid: string | null;
@@ -35,11 +35,11 @@ export type Impersonation = {
 	readonly extra: Readonly<Record<string, readonly string[]>>;
 };
 
-/** A sign-in that client-go has built in; only `oidc` is left of them. */
+/** The `auth-provider` section of a kubeconfig user. Client-go now supports only `oidc`. */
 export type AuthProvider = {
 	readonly name: string;
 	readonly config: Readonly<Record<string, string>>;
-	/** The kubeconfig it stands in, where renewed tokens are kept; null for one that was not read from a file. */
+	/** The kubeconfig that refreshed tokens are saved to. Null if it was not read from a file. */
 	readonly file: string | null;
 };
 
@@ -60,7 +60,7 @@ export type KubeconfigUser = {
 
 export type KubeconfigContext = {readonly cluster: string | null; readonly user: string | null; readonly namespace: string | null};
 
-/** A kubeconfig as far as choosing and reaching a cluster needs it, by name. */
+/** The parts of a kubeconfig needed to select and connect to a cluster, with entries indexed by name. */
 export type Kubeconfig = {
 	readonly clusters: ReadonlyMap<string, KubeconfigCluster>;
 	readonly users: ReadonlyMap<string, KubeconfigUser>;
@@ -74,7 +74,7 @@ const fields = (value: unknown): Fields => typeof value === 'object' && value !=
 const items = (value: unknown): readonly unknown[] => Array.isArray(value) ? value : [];
 const flag = (value: unknown): boolean => value === true || value === 'true';
 
-/** A number or boolean written where text belongs is taken for the text: a numeric password is no reason to fail. */
+/** Converts numbers and booleans to strings, so that an unquoted numeric password still works. */
 const text = (value: unknown): string | null => {
 	const written = typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
 	return typeof written === 'string' && written !== '' ? written : null;
@@ -149,10 +149,10 @@ const contextOf = (value: unknown): KubeconfigContext => {
 	return {cluster: text(context['cluster']), user: text(context['user']), namespace: text(context['namespace'])};
 };
 
-/** A list of `{name, …}` as a map; a name that stands twice is an error, as it is for kubectl. */
+/** Converts a list of `{name, …}` entries to a map. As in kubectl, a duplicate name is an error. */
 const named = <T>(list: unknown, listName: string, key: string, read: (value: unknown) => T): Result<Map<string, T>> => {
 	if (list !== null && list !== undefined && !Array.isArray(list)) {
-		return fail('kubeconfig-invalid', `its ${listName} are no list`);
+		return fail('kubeconfig-invalid', `"${listName}" must be a list`);
 	}
 
 	const map = new Map<string, T>();
@@ -160,7 +160,7 @@ const named = <T>(list: unknown, listName: string, key: string, read: (value: un
 		const entry = fields(item);
 		const name = text(entry['name']) ?? '';
 		if (map.has(name)) {
-			return fail('kubeconfig-invalid', `its ${listName} name "${name}" twice`);
+			return fail('kubeconfig-invalid', `duplicate name "${name}" in ${listName}`);
 		}
 
 		map.set(name, read(entry[key]));
@@ -170,25 +170,26 @@ const named = <T>(list: unknown, listName: string, key: string, read: (value: un
 };
 
 /**
-Reads the text of one kubeconfig (YAML or JSON). An empty file is an empty kubeconfig, as it is for kubectl.
-
-Problem `kubeconfig-invalid`: the end of a sentence about the file ("its users name … twice"), and never a piece of the text, which holds credentials.
-*/
+ * Parses a YAML or JSON kubeconfig. As in kubectl, an empty file is valid.
+ *
+ * Fails with `kubeconfig-invalid` and a clause for the caller to append to its own message. Errors never quote source
+ * lines, which may contain credentials.
+ */
 export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
 	const read = readYaml(source);
 	if (!read.ok) {
 		const line = source.slice(0, read.offset).split('\n').length;
-		return fail('kubeconfig-invalid', `it is no YAML: ${read.message} (line ${line})`);
+		return fail('kubeconfig-invalid', `invalid YAML: ${read.message} (line ${line})`);
 	}
 
 	if (read.value !== null && (typeof read.value !== 'object' || Array.isArray(read.value))) {
-		return fail('kubeconfig-invalid', 'it holds no kubeconfig');
+		return fail('kubeconfig-invalid', 'expected a YAML mapping');
 	}
 
 	const config = fields(read.value);
 	const kind = text(config['kind']);
 	if (kind !== null && kind !== 'Config') {
-		return fail('kubeconfig-invalid', `it holds a ${kind} and no kubeconfig`);
+		return fail('kubeconfig-invalid', `expected kind Config, found ${kind}`);
 	}
 
 	const clusters = named(config['clusters'], 'clusters', 'cluster', clusterOf);
@@ -212,15 +213,15 @@ export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
 		: contexts;
 };
 
-/** A user without any credentials. */
 export const noUser: KubeconfigUser = userOf(null);
 
-/** A cluster that only overrides fill. */
+/** The base for a cluster that is defined only by overrides. */
 export const noCluster: KubeconfigCluster = clusterOf(null);
 
 /**
-Joins kubeconfigs in the order of `KUBECONFIG`: the first file that has a name wins it whole, and the first `current-context` counts (`tools/clientcmd/loader.go` of client-go 0.37.2).
-*/
+ * Merges kubeconfigs in `KUBECONFIG` order. The first file to define an entry or `current-context` wins, and entries
+ * are not merged field by field (`tools/clientcmd/loader.go` in client-go 0.37.2).
+ */
 export const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => ({
 	clusters: new Map(configs.toReversed().flatMap(({clusters}) => [...clusters])),
 	users: new Map(configs.toReversed().flatMap(({users}) => [...users])),

@@ -9,7 +9,7 @@ import {isPathSegment} from './path-segment.ts';
 import {recordIn, recordResource} from './record-object.ts';
 import {askedAbout, objectPath} from './resource.ts';
 
-/** Which of the two kinds of objects hold the records, and the one namespace that is read where the whole cluster may not be. */
+/** `namespace` is the fallback for users who cannot list across all namespaces. */
 export type KubernetesLedgerOptions = {
 	readonly driver: 'secret' | 'configmap';
 	readonly namespace: string;
@@ -20,10 +20,9 @@ const list = (ledger: Ledger, namespace: string | null, name: string | null, sig
 	: listOfRelease(ledger, namespace, name, signal);
 
 /**
-The whole cluster where it may be read, else the one namespace of the place, with what is missing said beside it.
-
-@yields What the list yields.
-*/
+ * Lists release records in all namespaces. If that is forbidden, lists the fallback namespace and includes the error in
+ * the result.
+ */
 async function * listWide(ledger: Ledger, fallback: string, name: string | null, signal: AbortSignal): Steps<LedgerListing> {
 	const wide = yield * list(ledger, null, name, signal);
 	if (wide.ok || wide.problem.code !== 'forbidden') {
@@ -41,7 +40,7 @@ async function * listWide(ledger: Ledger, fallback: string, name: string | null,
 			}
 
 			const {code, message, hint} = step.value.problem;
-			return code === 'forbidden' ? fail(code, message, `${hint ?? ''} If you have access to one namespace only, name it with -n NAMESPACE.`.trim()) : step.value;
+			return code === 'forbidden' ? fail(code, message, `${hint ?? ''} If you only have access to one namespace, pass -n NAMESPACE.`.trim()) : step.value;
 		}
 
 		yield step.value.kind === 'partial' ? {kind: 'partial', value: marked(step.value.value)} : step.value;
@@ -49,10 +48,11 @@ async function * listWide(ledger: Ledger, fallback: string, name: string | null,
 }
 
 /**
-Helm's records in a cluster, as Secrets or ConfigMaps: metadata in lists, bodies one by one.
-
-Where listing the whole cluster is forbidden, the place's namespace is read instead and the listing says so; where that is forbidden too, that is the problem.
-*/
+ * Reads release records from Secrets or ConfigMaps. Lists return only metadata; payloads are fetched individually.
+ *
+ * If a cluster-wide list is forbidden, the session's namespace is listed and the result is marked as partial. The list
+ * fails if that is forbidden too.
+ */
 export const createKubernetesLedgerStore = (connection: Connection, {driver, namespace}: KubernetesLedgerOptions): LedgerStore => {
 	const kind = driver === 'secret' ? 'Secret' : 'ConfigMap';
 	const ledger: Ledger = {connection, kind};
@@ -61,7 +61,7 @@ export const createKubernetesLedgerStore = (connection: Connection, {driver, nam
 		async read(object, signal): Promise<Result<StoredRecord>> {
 			const within = object.namespace ?? namespace;
 			if (!isPathSegment(object.name) || !isPathSegment(within)) {
-				return fail('not-found', `There is no ${kind} ${object.name} in namespace ${within}.`);
+				return fail('not-found', `${kind} ${object.name} in namespace ${within} was not found.`);
 			}
 
 			const resource = recordResource(kind, within);
@@ -73,7 +73,7 @@ export const createKubernetesLedgerStore = (connection: Connection, {driver, nam
 			const {answer, value} = read.value;
 			const record = recordIn(value, kind, answer.text);
 			return record === null
-				? fail('server-error', `What answers at ${connection.server} sent something else than the ${kind} ${object.name}.`, 'Check the server address of the context.')
+				? fail('server-error', `The server at ${connection.server} returned an unexpected response for ${kind} ${object.name}.`, 'Check the server address in the kubeconfig.')
 				: ok(record);
 		},
 	};

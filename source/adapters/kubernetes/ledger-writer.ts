@@ -24,28 +24,28 @@ import {
 	type Resource,
 } from './resource.ts';
 
-/** What the API server gives to every object itself, and refuses or ignores in one that is made. */
+/** Metadata that the API server sets itself, and rejects or ignores on create. */
 const serverFields: ReadonlySet<string> = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'managedFields', 'generation', 'selfLink', 'deletionTimestamp', 'deletionGracePeriodSeconds']);
 
 const neverStarts = new AbortController();
 
 const named = ({kind, name, namespace}: StoredObject): string => `${kind} ${name} in ${namespace ?? 'no namespace'}`;
 
-const movedProblem = (object: StoredObject, what: string): ReturnType<typeof fail> => fail('moved', `${named(object)} ${what} since it was read.`, 'Nothing was written. Read the release again, and look at the new plan.');
+const movedProblem = (object: StoredObject, what: string): ReturnType<typeof fail> => fail('moved', `${named(object)} ${what} after it was read.`, 'Nothing was written. Reload the release and review the new plan.');
 
-/** What is said of a record that was to be made, where the answer was lost and it is not there. */
-const notMade = (object: StoredObject, {code, message, hint}: Problem): ReturnType<typeof fail> => fail(code, `${message} ${named(object)} is not there: nothing was written.`, hint);
+/** The error for a create request whose response was lost, when the record turns out not to exist. */
+const notMade = (object: StoredObject, {code, message, hint}: Problem): ReturnType<typeof fail> => fail(code, `${message} ${named(object)} does not exist, so nothing was written.`, hint);
 
 const hasPlainName = ({namespace, name}: StoredObject): boolean => namespace !== null && [name, namespace].every(isPathSegment);
 
-/** Why a write is not even tried; null when nothing stands against it. */
+/** Returns the error that prevents sending the write, or null. */
 const unsendable = (object: StoredObject): Problem | null => {
 	if (!hasPlainName(object)) {
-		return fail('not-found', `${named(object)}: no object can have that name.`).problem;
+		return fail('not-found', `${named(object)}: invalid resource name or namespace.`).problem;
 	}
 
 	return object.uid === null || object.resourceVersion === null
-		? fail('moved', `${named(object)} has no uid or resourceVersion, so that nothing could hold a write to the state that was read.`, 'Read the release from the cluster.').problem
+		? fail('moved', `${named(object)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the release from the cluster.').problem
 		: null;
 };
 
@@ -56,10 +56,11 @@ const askedOf = (verb: Asked['verb'], object: StoredObject): Asked => askedAbout
 const pathOf = (object: StoredObject): string => objectPath(resourceOf(object), object.name);
 
 /**
-Writes Helm's records in a cluster. `store` reads a record again where the answer to a write was lost.
-
-A rewrite is an update of the whole object (the verb that Helm itself needs), with uid and resourceVersion in it: the API server refuses it with 409 when either is another by then (seen on 1.37.2). A deletion has both as preconditions.
-*/
+ * Writes release records. `store` is used to reread a record when the response to a write is lost.
+ *
+ * A rewrite uses `update`, the RBAC verb that Helm already needs, and includes the uid and resourceVersion. The API
+ * server returns 409 if either has changed (verified on Kubernetes 1.37.2). A delete sends both as preconditions.
+ */
 export const createKubernetesLedgerWriter = (connection: Connection, store: LedgerStore): LedgerWriter => {
 	const answered = (answer: Answer, asked: Asked, object: StoredObject): Result<StoredRecord> => {
 		const refusal = refusalOf(answer, asked, connection.server);
@@ -69,7 +70,7 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 
 		const parsed = parseAnswer(answer, connection.server);
 		const record = parsed.ok ? recordIn(parsed.value, object.kind, answer.text) : null;
-		return record === null ? fail('server-error', `What answers at ${connection.server} sent something else than ${named(object)}.`, 'Check the server address of the context.') : ok(record);
+		return record === null ? fail('server-error', `The server at ${connection.server} returned an unexpected response for ${named(object)}.`, 'Check the server address in the kubeconfig.') : ok(record);
 	};
 
 	const sentFor = (object: StoredObject): Sent<StoredRecord> => ({
@@ -79,8 +80,8 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 			return !now.ok && now.problem.code === 'not-found' ? ok(null) : now;
 		},
 		isAsRead: now => now.object.uid === object.uid && now.object.resourceVersion === object.resourceVersion,
-		moved: () => movedProblem(object, 'was written by somebody else'),
-		unknown: 'Look at the history of the release before anything else.',
+		moved: () => movedProblem(object, 'was modified by another client'),
+		unknown: 'Check the release history before you continue.',
 	});
 
 	return {
@@ -92,7 +93,7 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 
 			const value = JSON.parse(raw) as unknown;
 			if (!isApiObject(value)) {
-				throw new TypeError('A record that was read is an object.');
+				throw new TypeError('Expected the stored release record to be a JSON object.');
 			}
 
 			const metadata = {...objectAt(value, 'metadata'), labels, uid: object.uid, resourceVersion: object.resourceVersion};
@@ -105,7 +106,7 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 			};
 			const sent = await connection.write({method: 'PUT', path: `${pathOf(object)}?fieldManager=${ourManager}`, text: JSON.stringify(body)});
 			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(object, 'was written');
+				return movedProblem(object, 'was modified');
 			}
 
 			const result = sent.ok ? answered(sent.value, askedOf('update', object), object) : sent;
@@ -127,7 +128,7 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 			const options = {kind: 'DeleteOptions', apiVersion: 'v1', preconditions: {uid, resourceVersion}};
 			const sent = await connection.write({method: 'DELETE', path: pathOf(object), text: JSON.stringify(options)});
 			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(object, 'was written');
+				return movedProblem(object, 'was modified');
 			}
 
 			const refusal = sent.ok ? refusalOf(sent.value, askedOf('delete', object), connection.server) ?? deletionRefusal(sent.value, connection.server) : sent.problem;
@@ -144,7 +145,7 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 		async restore({object, payload, raw}) {
 			const value = JSON.parse(raw) as unknown;
 			if (!isApiObject(value) || !hasPlainName(object)) {
-				return fail('input-unreadable', `What was saved of ${named(object)} is no object that can be made.`);
+				return fail('input-unreadable', `The backup of ${named(object)} is not a valid resource and cannot be restored.`);
 			}
 
 			const metadata = Object.fromEntries(Object.entries(objectAt(value, 'metadata') ?? {}).filter(([key]) => !serverFields.has(key)));
@@ -156,7 +157,7 @@ export const createKubernetesLedgerWriter = (connection: Connection, store: Ledg
 			};
 			const sent = await connection.write({method: 'POST', path: `${collectionPath(resourceOf(object))}?fieldManager=${ourManager}`, text: JSON.stringify(body)});
 			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(object, 'was made anew');
+				return movedProblem(object, 'was recreated');
 			}
 
 			const result = sent.ok ? answered(sent.value, askedOf('create', object), object) : sent;

@@ -8,10 +8,10 @@ import {listMetadata, type ListRequest, type MetadataList} from './list-metadata
 import {isLabelValue} from './path-segment.ts';
 import {together} from './together.ts';
 
-/** One of the two kinds that hold records, on one cluster. */
+/** A cluster connection and the resource kind that stores its release records. */
 export type Ledger = {readonly connection: Connection; readonly kind: 'Secret' | 'ConfigMap'};
 
-/** What Helm selects by (`pkg/storage/driver/secrets.go`). */
+/** The label selector that Helm uses (`pkg/storage/driver/secrets.go`). */
 const owned = 'owner=helm';
 
 const nothing: MetadataList = {
@@ -50,10 +50,9 @@ const progress = (done: number): {readonly kind: 'progress'; readonly what: stri
 });
 
 /**
-The records of one release: one list by the label that Helm itself queries. A name that cannot be a label's value has none.
-
-@yields How many were found so far.
-*/
+ * Lists one release's records with the same labels that Helm queries, yielding progress. A name that is not a valid
+ * label value has no records.
+ */
 export async function * listOfRelease({connection, kind}: Ledger, namespace: string | null, name: string, signal: AbortSignal): Steps<LedgerListing> {
 	if (!isLabelValue(name)) {
 		return ok(listingOf(nothing));
@@ -75,23 +74,19 @@ export async function * listOfRelease({connection, kind}: Ledger, namespace: str
 	}
 }
 
-/**
-Waits for the gate, then lists.
-
-@yields How many were found so far.
-*/
+/** Starts the list after `gate` resolves. */
 async function * listAfter(gate: Promise<void>, list: () => AsyncGenerator<number, Result<MetadataList>, void>): AsyncGenerator<number, Result<MetadataList>, void> {
 	await gate;
 	return yield * list();
 }
 
 /**
-All records: the newest ones first (whatever is not superseded), a partial value as soon as they are complete, then with the superseded ones, which are most of them.
-
-The second list is asked for once the first begins to be answered, so that it is of a state at least as new; from a server that answers with an older one it is asked for again. Otherwise a record that turned superseded in between would be in neither.
-
-@yields How many were found so far, and the first list when it is complete.
-*/
+ * Lists all release records in two requests. Records that are not superseded come first and are yielded as a partial
+ * result. The far more numerous superseded records follow.
+ *
+ * The second request starts once the first response begins, and is repeated if it returns an older resourceVersion.
+ * Otherwise a record superseded between the two snapshots would be in neither list.
+ */
 export async function * listOfAll({connection, kind}: Ledger, namespace: string | null, signal: AbortSignal): Steps<LedgerListing> {
 	const stop = new AbortController();
 	const both = AbortSignal.any([signal, stop.signal]);

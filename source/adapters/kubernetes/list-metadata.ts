@@ -6,12 +6,12 @@ import {listPages} from './list-pages.ts';
 import {recordResource} from './record-object.ts';
 import {askedAbout, collectionPath} from './resource.ts';
 
-/** The objects that one list request (all its pages) found, without bodies. */
+/** The combined pages of a metadata-only list. */
 export type MetadataList = {
 	readonly objects: readonly StoredObject[];
-	/** Items that are no storage objects at all. */
+	/** Number of items that are not Helm storage objects. */
 	readonly others: number;
-	/** The state that the list is of; null when the server did not say. */
+	/** The list's resourceVersion, or null if the server omitted it. */
 	readonly resourceVersion: string | null;
 	readonly serverTime: number | null;
 };
@@ -21,26 +21,27 @@ export type ListRequest = {
 	/** Null for all namespaces. */
 	readonly namespace: string | null;
 	readonly labelSelector: string;
-	/** Called when the server begins to answer: from then on a new list is of a state at least as new. */
+	/** Called when the response starts. Any list requested after that sees a snapshot at least as recent. */
 	readonly onHeaders: (() => void) | null;
 };
 
 /**
-Objects a page: as many as a fleet has, so that most lists are one page.
-
-A first page comes out of the API server's own memory. What continues it is read from etcd, with all bodies, unless the server still holds a snapshot of that state, which it does for some five minutes after the last write: the rest of 18,000 records of 20 KB then took 1.2 s in pages of 5,000 and nothing as one page of 11 MB (kube-apiserver 1.37.2). Ten pages of 500 cost 3.5 times as much as one of 5,000.
-*/
+ * Large enough that most clusters need only one page.
+ *
+ * The first page comes from the API server's watch cache. Later pages are read from etcd with full payloads, unless the
+ * server still has that snapshot (about five minutes after the last write). On kube-apiserver 1.37.2, paging through
+ * 18,000 records of 20 KB at 5,000 per page added 1.2 s over a single 11 MB page. Ten pages of 500 took 3.5 times as
+ * long as one of 5,000.
+ */
 export const pageSize = 20_000;
 
 const accept = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
 
 /**
-Lists the metadata of objects in pages, from the server's current state.
-
-Problems: those of a connection, `forbidden` with the missing right, `server-error`.
-
-@yields How many were found so far, after each page but the last.
-*/
+ * Lists current resource metadata, yielding the running count after each page except the last.
+ *
+ * Errors: connection errors, `forbidden` with the missing permission, `server-error`.
+ */
 export async function * listMetadata(connection: Connection, {kind, namespace, labelSelector, onHeaders}: ListRequest, signal: AbortSignal): AsyncGenerator<number, Result<MetadataList>, void> {
 	const resource = recordResource(kind, namespace);
 	const pages = listPages(connection, {

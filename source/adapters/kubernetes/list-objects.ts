@@ -6,10 +6,13 @@ import {listPages} from './list-pages.ts';
 import {liveValue} from './live-value.ts';
 import {askedAbout, collectionPath, type Resource} from './resource.ts';
 
-/** Whole objects a page: a page of large ones stays some megabytes. */
+/** Keeps a page of large resources to a few megabytes. */
 const pageSize = 500;
 
-/** Lists whole objects, page by page, until there are enough. Problems: those of a connection, `forbidden` with the missing right, `server-error`. */
+/**
+ * Lists full resources, up to `limit`. Errors: connection errors, `forbidden` with the missing permission,
+ * `server-error`.
+ */
 export const listObjects = async (connection: Connection, resource: Resource, {labelSelector, fieldSelector, limit}: Pick<ListQuery, 'labelSelector' | 'fieldSelector' | 'limit'>, signal: AbortSignal): Promise<Result<readonly JsonValue[]>> => {
 	const pages = listPages(connection, {
 		path: collectionPath(resource),

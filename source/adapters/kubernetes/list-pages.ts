@@ -4,44 +4,42 @@ import {parseAnswer, type Answer} from './answer.ts';
 import type {Connection} from './connection.ts';
 import {refusalOf, type Asked} from './refusal.ts';
 
-/** A list as it is asked for, page by page. */
 export type ListRequest = {
-	/** Of the collection, without a query. */
+	/** The collection path, without a query string. */
 	readonly path: string;
-	/** Selectors, as the query has them. */
+	/** Label and field selectors, as query parameters. */
 	readonly query: Readonly<Record<string, string>>;
 	readonly accept: string;
 	readonly asked: Asked;
 	readonly pageSize: number;
-	/** Whether the next page is asked for while one is parsed. Not worth it where the reader may stop early. */
+	/** Whether to prefetch the next page while parsing this one. Wasteful if the caller may stop early. */
 	readonly ahead: boolean;
-	/** Called when the server begins to answer: from then on a new list is of a state at least as new. */
+	/** Called when the response starts. Any list requested after that sees a snapshot at least as recent. */
 	readonly onHeaders: (() => void) | null;
 };
 
-/** One page. */
 export type ListPage = {
 	readonly items: readonly unknown[];
-	/** The list was begun anew: what came before this page is void. */
+	/** True for the first page, including after a restart. Discard any earlier pages. */
 	readonly anew: boolean;
 	readonly last: boolean;
-	/** Characters of the page's text. */
+	/** Length of the response body in characters. */
 	readonly size: number;
-	/** The state that the list is of; null when the server did not say. */
+	/** The list's resourceVersion, or null if the server omitted it. */
 	readonly resourceVersion: string | null;
 	readonly serverTime: number | null;
 };
 
 type Page = {readonly items?: readonly unknown[] | null; readonly metadata?: {readonly resourceVersion?: string; readonly continue?: string}};
 
-/** How often a list is begun anew when its continue token has expired (410), which takes minutes to happen. */
+/** A list restarts when its continue token expires (410 Gone), which takes several minutes. */
 const maxRestarts = 2;
 
 /**
-The token of the next page, read from the beginning of an answer; null where it is not found there.
-
-The server writes a list's metadata before its items, so the next page can be asked for before this one (megabytes) is parsed.
-*/
+ * Reads the continue token from the start of a response, or returns null if it is not there.
+ *
+ * The server writes list metadata before the items, so the next page can be requested before parsing megabytes of JSON.
+ */
 const tokenAhead = (text: string): string | null => {
 	const metadata = /^\{(?:"kind":"\w+",)?(?:"apiVersion":"[\w.\/]+",)?"metadata":(?<metadata>\{[^\{\}]*\})/v.exec(text.slice(0, 4096))?.groups?.['metadata'];
 	try {
@@ -59,16 +57,14 @@ const readPage = (answer: Answer, server: string): Result<Page> => {
 
 	return isApiObject(parsed.value)
 		? ok(parsed.value as Page)
-		: fail('server-error', `What answers at ${server} sent something else than a list.`, 'Check the server address of the context.');
+		: fail('server-error', `The server at ${server} returned an unexpected response to a list request.`, 'Check the server address in the kubeconfig.');
 };
 
 /**
-Reads a list from the server's current state, page by page.
-
-When the token of the next page has expired the list begins anew, a few times. Problems: those of a connection, `forbidden` with the missing right, `server-error`.
-
-@yields Every page, the last one included.
-*/
+ * Yields every page of a list. Restarts up to `maxListRestarts` times if the continue token expires.
+ *
+ * Errors: connection errors, `forbidden` with the missing permission, `server-error`.
+ */
 export async function * listPages(connection: Connection, {path, query, accept, asked, pageSize, ahead, onHeaders}: ListRequest, signal: AbortSignal): AsyncGenerator<ListPage, Result<null>, void> {
 	const ask = async (token: string): ReturnType<Connection['get']> => {
 		const parameters = new URLSearchParams({...query, limit: String(pageSize), ...token !== '' && {continue: token}});

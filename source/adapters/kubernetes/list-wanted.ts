@@ -7,21 +7,26 @@ import {listPages} from './list-pages.ts';
 import {liveValue} from './live-value.ts';
 import {askedAbout, collectionPath, type Resource} from './resource.ts';
 
-/** The objects of one kind and namespace that are asked for. */
+/** Resources to read that share a kind and namespace. */
 export type Group = {readonly resource: Resource; readonly names: readonly string[]};
 
-/** A request for one object costs as much as about so many characters more of a list (0.35 ms; kube-apiserver 1.37.2 on loopback). */
+/**
+ * One GET takes about as long as this many extra characters in a list response (0.35 ms with kube-apiserver 1.37.2 on
+ * loopback).
+ */
 const worthOneRequest = 32 * 1024;
 
-/** Items a page, for one that is wanted. */
 const perWanted = 2;
 const smallestPage = 20;
 const largestPage = 500;
 
-/** Pages that are read at most: far from the server each one is a round trip, and ten objects at a time come in one. */
+/** Each page costs a round trip, in which ten resources could be fetched concurrently by name. */
 const mostPages = 5;
 
-/** Helm's records are large and no part of a release: a list of what stands beside them leaves them out. */
+/**
+ * Excludes Helm's release records from Secret and ConfigMap lists. They are large and are not part of a release's
+ * manifest.
+ */
 const withoutRecords = ({served: {apiVersion, kind}}: Resource): Readonly<Record<string, string>> => {
 	if (apiVersion !== 'v1') {
 		return {};
@@ -33,10 +38,13 @@ const withoutRecords = ({served: {apiVersion, kind}}: Resource): Readonly<Record
 const nameOf = (item: unknown): string => isApiObject(item) ? textAt(objectAt(item, 'metadata'), 'name') ?? '' : '';
 
 /**
-What a list tells of wanted objects; those that it does not tell about have no entry.
-
-It is read until all are found, and no further than asking for the missing ones would cost, since a crowded namespace or large objects make a list dear. Only a whole list tells that something is absent. Problems: those of a connection, `forbidden`, `server-error`.
-*/
+ * Looks up resources by listing their collection. Names that the list could not resolve have no entry in the result.
+ *
+ * Paging stops when all are found or when individual GETs would be cheaper, as in a crowded namespace. Only a complete,
+ * unfiltered list proves that a resource is absent.
+ *
+ * Errors: connection errors, `forbidden`, `server-error`.
+ */
 export const listWanted = async (connection: Connection, {resource, names}: Group, signal: AbortSignal): Promise<Result<ReadonlyMap<string, Answered>>> => {
 	const query = withoutRecords(resource);
 	const pages = listPages(connection, {

@@ -27,7 +27,7 @@ export const embedAuthority = (access: Access): Result<Access> => {
 	try {
 		return ok({...access, cluster: {...cluster, caFile: null, caData: readPem(cluster.caData, cluster.caFile)}});
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read ${cluster.caFile}, which the kubeconfig names: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
+		return fail('kubeconfig-invalid', `Cannot read ${cluster.caFile}, referenced by the kubeconfig: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
 	}
 };
 
@@ -41,7 +41,7 @@ const describeClusterChange = (before: Access, after: Access): string | null => 
 		: `now has different TLS or proxy settings for ${after.server}, so it may be another cluster`;
 };
 
-/** Problem `kubeconfig-invalid`: an auth-provider that cannot be used. */
+/** Fails with `kubeconfig-invalid` for an unsupported auth-provider. */
 export const createLogin = (options: ConnectOptions): Result<Login> => {
 	const initial = credentialSource(options.access, options);
 	if (!initial.ok) {

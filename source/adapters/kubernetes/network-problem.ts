@@ -5,19 +5,19 @@ import {ProxyRefusal} from './tunnel-agent.ts';
 
 type Failed = Exclude<Exchanged, {readonly ok: true}>;
 
-/** Where a request was going, for the words of its failure. */
+/** Connection details to include in network error messages. */
 export type Destination = {
 	readonly server: string;
-	/** The proxy's address without its credentials; null for a direct way. */
+	/** The proxy URL without credentials, or null for a direct connection. */
 	readonly proxy: string | null;
-	/** Milliseconds. */
+	/** Idle timeout in milliseconds. */
 	readonly idle: number;
 };
 
-const elsewhere = 'Check that this is the right context (--context chooses another), and the network, VPN or tunnel to it.';
-const freshKubeconfig = 'Get a fresh kubeconfig from a source that you trust, or find out what answers in the server\'s place. Do not switch the verification off.';
+const elsewhere = 'Check your network, VPN or tunnel, or choose another context with --context.';
+const freshKubeconfig = 'Get a new kubeconfig from a trusted source, or check whether the connection is being intercepted. Do not disable TLS verification.';
 
-/** Codes of a certificate that no trusted authority stands behind (OpenSSL's, as Node names them). */
+/** Node's OpenSSL error codes for a certificate that is not signed by a trusted CA. */
 export const untrustedCodes: ReadonlySet<string> = new Set([
 	'DEPTH_ZERO_SELF_SIGNED_CERT',
 	'SELF_SIGNED_CERT_IN_CHAIN',
@@ -32,18 +32,18 @@ type Words = {readonly message: string; readonly hint: string};
 
 const socketWords: Readonly<Record<string, Words>> = {
 	ECONNREFUSED: {message: 'the connection was refused', hint: elsewhere},
-	ENOTFOUND: {message: 'its name is not known here', hint: elsewhere},
-	EAI_AGAIN: {message: 'its name cannot be looked up now', hint: elsewhere},
-	EHOSTUNREACH: {message: 'there is no way to it', hint: elsewhere},
-	ENETUNREACH: {message: 'there is no way to it', hint: elsewhere},
-	ETIMEDOUT: {message: 'it does not answer', hint: elsewhere},
-	ECONNRESET: {message: 'the connection was cut', hint: 'Try again. If it stays so, something between (a proxy, a firewall) may be cutting it.'},
-	EPIPE: {message: 'the connection was cut', hint: 'Try again.'},
+	ENOTFOUND: {message: 'the host name was not found', hint: elsewhere},
+	EAI_AGAIN: {message: 'the DNS lookup failed temporarily', hint: elsewhere},
+	EHOSTUNREACH: {message: 'no route to host', hint: elsewhere},
+	ENETUNREACH: {message: 'the network is unreachable', hint: elsewhere},
+	ETIMEDOUT: {message: 'the connection timed out', hint: elsewhere},
+	ECONNRESET: {message: 'the connection was reset', hint: 'Try again. If the error persists, a proxy or firewall may be closing the connection.'},
+	EPIPE: {message: 'the connection was closed', hint: 'Try again.'},
 };
 
 const certificateWords = (code: string): Words | null => {
 	if (untrustedCodes.has(code)) {
-		return {message: 'its certificate is not signed by the authority of the kubeconfig (or of this machine, where the kubeconfig has none)', hint: freshKubeconfig};
+		return {message: 'its certificate is not signed by the CA in the kubeconfig (or by a system CA, if the kubeconfig has none)', hint: freshKubeconfig};
 	}
 
 	switch (code) {
@@ -56,7 +56,7 @@ const certificateWords = (code: string): Words | null => {
 		}
 
 		case 'ERR_TLS_CERT_ALTNAME_INVALID': {
-			return {message: 'its certificate is for another name', hint: 'Reach it by a name of the certificate, or set tls-server-name in the kubeconfig.'};
+			return {message: 'its certificate does not match the host name', hint: 'Use a host name listed in the certificate, or set tls-server-name in the kubeconfig.'};
 		}
 
 		default: {
@@ -68,9 +68,9 @@ const certificateWords = (code: string): Words | null => {
 const tlsWords = (error: Error, code: string): Words | null => {
 	if (code === 'EPROTO' || code.startsWith('ERR_SSL_')) {
 		return /wrong version number|packet length|http request/iv.test(error.message)
-			? {message: 'it does not speak TLS', hint: 'The address may need http:// in place of https://, or another port.'}
+			? {message: 'the server does not use TLS', hint: 'The address may need http:// instead of https://, or another port.'}
 			: (/alert/iv.test(error.message)
-				? {message: 'it ended the TLS handshake', hint: 'It may want a client certificate, or refuse the one in the kubeconfig: get a fresh kubeconfig.'}
+				? {message: 'the server rejected the TLS handshake', hint: 'The client certificate may be missing or invalid. Get a new kubeconfig.'}
 				: {message: `the TLS handshake failed (${code})`, hint: elsewhere});
 	}
 
@@ -84,8 +84,8 @@ const networkProblem = (error: Error, destination: Destination): Problem => {
 	if (error instanceof ProxyRefusal) {
 		return fail(
 			'unreachable',
-			`Cannot reach the cluster at ${server}: the proxy ${proxy} answered ${error.status}.`,
-			error.status === 407 ? 'The proxy wants a name and password: put them into its address.' : 'Check proxy-url in the kubeconfig, or HTTPS_PROXY and NO_PROXY.',
+			`Cannot reach the cluster at ${server}: the proxy ${proxy} returned status ${error.status}.`,
+			error.status === 407 ? 'The proxy requires authentication. Add a username and password to the proxy URL.' : 'Check proxy-url in the kubeconfig, or HTTPS_PROXY and NO_PROXY.',
 		).problem;
 	}
 
@@ -93,7 +93,7 @@ const networkProblem = (error: Error, destination: Destination): Problem => {
 	if (isMaterialFault(code)) {
 		return fail(
 			'kubeconfig-invalid',
-			`The credentials for ${server} cannot be used: ${code === 'ERR_INVALID_CHAR' ? 'the token holds a character that cannot be sent' : `a certificate or key cannot be read (${code})`}.`,
+			`The credentials for ${server} cannot be used: ${code === 'ERR_INVALID_CHAR' ? 'the token contains an invalid character' : `a certificate or key cannot be read (${code})`}.`,
 			'Correct the kubeconfig, or sign in again.',
 		).problem;
 	}
@@ -105,28 +105,28 @@ const networkProblem = (error: Error, destination: Destination): Problem => {
 	}
 
 	return code.startsWith('HPE_') || code.startsWith('Z_')
-		? fail('unreachable', `What answers at ${server}${through} does not speak as an API server does (${code}).`, elsewhere).problem
+		? fail('unreachable', `Received an invalid HTTP response from ${server}${through} (${code}).`, elsewhere).problem
 		: fail('unreachable', `Cannot reach the cluster at ${server}${through}: ${error.message}.`, elsewhere).problem;
 };
 
-/** Says in words why no answer came: who was asked, what happened, what to do. */
+/** Converts a failed request to an error that gives the server, the cause and the next step. */
 export const exchangeProblem = (failed: Failed, destination: Destination): Problem => {
 	switch (failed.why) {
 		case 'aborted': {
-			return fail('interrupted', 'The request was stopped.').problem;
+			return fail('interrupted', 'The request was interrupted.').problem;
 		}
 
 		case 'idle': {
 			const {server, proxy, idle} = destination;
 			return fail(
 				'timed-out',
-				`The cluster at ${server} sent nothing for ${idle / 1000} s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
+				`The cluster at ${server} did not respond for ${idle / 1000} s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
 				`Try again, or raise --request-timeout. ${elsewhere}`,
 			).problem;
 		}
 
 		case 'too-big': {
-			return fail('server-error', `An answer of ${destination.server} is bigger than 256 MiB and was given up.`, 'Ask for less: one namespace (-n), or one release.').problem;
+			return fail('server-error', `The response from ${destination.server} exceeded the 256 MiB limit.`, 'Limit the request to one namespace (-n) or one release.').problem;
 		}
 
 		case 'network': {

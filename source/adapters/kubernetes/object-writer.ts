@@ -22,25 +22,27 @@ import {isPathSegment} from './path-segment.ts';
 import {refusalOf, statusOf, type Asked} from './refusal.ts';
 import {askedAbout, objectPath, type Resource} from './resource.ts';
 
-/** An object as it was read, and where it is written. */
+/** The resource to write, with the uid and resourceVersion it had when it was read. */
 type Target = {readonly resource: Resource; readonly name: string; readonly words: string; readonly uid: string; readonly resourceVersion: string};
 
 const neverStarts = new AbortController();
 
-const movedProblem = ({words}: Target, what: string): ReturnType<typeof fail> => fail('moved', `${words} ${what} since it was read.`, 'Nothing was written to it. Look at the new plan.');
+const movedProblem = ({words}: Target, what: string): ReturnType<typeof fail> => fail('moved', `${words} ${what} after it was read.`, 'Nothing was written to it. Review the new plan.');
 
 /**
-Writes live objects in a cluster.
-
-A patch is a JSON patch with tests on uid, resourceVersion and every old value: the API server answers a test that fails with 422, and a write that came in between with 409 (seen on 1.37.2). A deletion has uid and resourceVersion as preconditions.
-*/
+ * Patches and deletes live resources.
+ *
+ * Patches use JSON Patch with `test` operations on the uid, the resourceVersion and every old value. The API server
+ * returns 422 for a failed test and 409 for a concurrent write (verified on Kubernetes 1.37.2). Deletes send the uid
+ * and resourceVersion as preconditions.
+ */
 export const createKubernetesObjectWriter = (connection: Connection, kinds: Kinds): ObjectWriter => {
-	/** Problems: `moved` for what nothing could hold to the state that was read, `server-error` for a kind that is not served. */
+	/** Errors: `moved` if the uid or resourceVersion is missing, `server-error` if the kind is not served. */
 	const targetOf = async (live: JsonValue): Promise<Result<Target>> => {
 		const name = liveName(live);
 		const {uid, resourceVersion} = liveObjectOf(live) ?? {uid: null, resourceVersion: null};
 		if (uid === null || resourceVersion === null) {
-			return fail('moved', `${liveWords(name)} has no uid or resourceVersion, so that nothing could hold a write to the state that was read.`, 'Read it from the cluster.');
+			return fail('moved', `${liveWords(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the resource from the cluster.');
 		}
 
 		const finder = await kinds.finder([name], neverStarts.signal);
@@ -50,7 +52,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 		}
 
 		if (found.value === null || ![name.name, ...name.namespace === null ? [] : [name.namespace]].every(isPathSegment)) {
-			return fail('server-error', `The API server has no ${name.kind} (${name.apiVersion}) that could be called ${name.name}.`, 'A definition may just have been removed: look at the new plan.');
+			return fail('server-error', `The API server does not serve ${name.kind} (${name.apiVersion}), or ${name.name} is not a valid name.`, 'Its CRD may have just been removed. Review the new plan.');
 		}
 
 		return ok({
@@ -62,11 +64,14 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 		});
 	};
 
-	/** A refusal in the server's own words where no right is missing: a webhook, a policy or a quota says no with 403 too. */
+	/**
+	 * Webhooks, admission policies and quotas also return 403, so quote the server's message unless it is an RBAC
+	 * denial.
+	 */
 	const refused = (answer: Answer, asked: Asked, {words}: Target): Problem | null => {
 		const message = statusOf(answer.text).message ?? '';
 		return answer.status === 403 && missingRight(message) === null
-			? fail('server-error', `The cluster refuses to ${asked.verb} ${words}: ${message === '' ? 'it does not say why' : message}`, 'Nothing was written to it.').problem
+			? fail('server-error', `The cluster denied the request to ${asked.verb} ${words}: ${message === '' ? 'no reason given' : message}`, 'Nothing was written to it.').problem
 			: refusalOf(answer, asked, connection.server);
 	};
 
@@ -80,8 +85,8 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 			const object = liveObjectOf(now);
 			return object?.uid === target.uid && object.resourceVersion === target.resourceVersion;
 		},
-		moved: now => movedProblem(target, now === null ? 'was deleted' : 'was written by somebody else'),
-		unknown: 'Look at it before anything else.',
+		moved: now => movedProblem(target, now === null ? 'was deleted' : 'was modified by another client'),
+		unknown: 'Check the resource before you continue.',
 	});
 
 	return {
@@ -95,7 +100,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 			const asked = askedAbout(resource, 'patch', name);
 			const sent = await connection.write({method: 'PATCH', path: `${objectPath(resource, name)}?fieldManager=${ourManager}`, text: JSON.stringify(jsonPatchOf(live, content))});
 			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(target.value, 'was written');
+				return movedProblem(target.value, 'was modified');
 			}
 
 			const refusal = sent.ok ? refused(sent.value, asked, target.value) : sent.problem;
@@ -108,7 +113,8 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 				return movedProblem(target.value, 'was deleted');
 			}
 
-			// A refused test and a refused object have the same status: which of them it was, the object says.
+			// A failed `test` operation and a validation error have the same status. Rereading the resource
+			// distinguishes them.
 			const isRefused = sent.ok && sent.value.status < 500;
 			return isOpen(refusal)
 				? findOut(sentFor(target.value), refusal, now => !isRefused && liveObjectOf(now)?.uid === uid && standingIn(now, content) === 'as-written' ? ok(now) : null)
@@ -129,7 +135,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 			};
 			const sent = await connection.write({method: 'DELETE', path: objectPath(resource, name), text: JSON.stringify(options)});
 			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(target.value, 'was written');
+				return movedProblem(target.value, 'was modified');
 			}
 
 			const denied = sent.ok ? refused(sent.value, askedAbout(resource, 'delete', name), target.value) : sent.problem;

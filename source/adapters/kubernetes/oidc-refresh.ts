@@ -10,21 +10,20 @@ import {createRoute} from './route.ts';
 type Call = {readonly environment: Readonly<Record<string, string | undefined>>; readonly signal: AbortSignal};
 type Config = Readonly<Record<string, string>>;
 
-/** What an issuer gave; `refreshToken` is null when the old one goes on. */
+/** `refreshToken` is null if the issuer did not rotate it. */
 export type RenewedTokens = {readonly idToken: string; readonly refreshToken: string | null};
 
-/** Milliseconds without a byte from the issuer. */
 const idle = 10_000;
 
 type Answered = Exchanged & {readonly ok: true};
 
 type Sent = {readonly form: URLSearchParams; readonly authorization: string | null};
 
-/** One request to the issuer, over the proxy of the environment and with the authority of the kubeconfig. */
+/** Sends one request to the issuer, using the proxy from the environment and the issuer CA from the kubeconfig. */
 const ask = async (address: string, sent: Sent | null, ca: Buffer | null, {environment, signal}: Call): Promise<Result<Answered>> => {
 	const url = URL.parse(address);
 	if (url === null || !['https:', 'http:'].includes(url.protocol)) {
-		return fail('kubeconfig-invalid', `"${address}" is no address of an issuer.`, 'Correct idp-issuer-url in the kubeconfig.');
+		return fail('kubeconfig-invalid', `"${address}" is not a valid OIDC issuer URL.`, 'Correct idp-issuer-url in the kubeconfig.');
 	}
 
 	const proxy = chooseProxy(url.origin, null, environment);
@@ -54,7 +53,7 @@ const ask = async (address: string, sent: Sent | null, ca: Buffer | null, {envir
 	}
 
 	const problem = exchangeProblem(exchanged, {server: url.origin, proxy: null, idle});
-	return {ok: false, problem: {...problem, message: problem.message.replace('the cluster at', 'the sign-in server at').replace('The cluster at', 'The sign-in server at')}};
+	return {ok: false, problem: {...problem, message: problem.message.replace('the cluster at', 'the OIDC issuer at').replace('The cluster at', 'The OIDC issuer at')}};
 };
 
 const authority = (config: Config): Result<Buffer | null> => {
@@ -79,7 +78,10 @@ const jsonOf = ({body}: Answered): Readonly<Record<string, unknown>> => {
 	}
 };
 
-/** The ways to say who the client is: in a header, then in the form, as Go's oauth2 tries them; a client without a secret has only the form. */
+/**
+ * Like Go's oauth2 package, tries client credentials in the Authorization header first, then in the form body. A client
+ * without a secret uses only the form.
+ */
 const waysToSend = (config: Config): readonly Sent[] => {
 	const id = config['client-id'] ?? '';
 	const secret = config['client-secret'] ?? '';
@@ -90,10 +92,11 @@ const waysToSend = (config: Config): readonly Sent[] => {
 };
 
 /**
-Trades the refresh-token of a kubeconfig for new tokens (OpenID Connect discovery, then RFC 6749 section 6).
-
-Ours, because the Kubernetes client's leaves out the client secret and renews with every request after the first. Problem `unauthorized`, as the end of a sentence; others whole.
-*/
+ * Exchanges the kubeconfig's refresh-token for new tokens (OpenID Connect discovery, then RFC 6749 section 6).
+ *
+ * The Kubernetes client's implementation is not used because it omits the client secret and refreshes on every request
+ * after the first. `unauthorized` errors carry a clause for the caller to append; other errors are full sentences.
+ */
 export const refreshTokens = async (config: Config, call: Call): Promise<Result<RenewedTokens>> => {
 	const ca = authority(config);
 	if (!ca.ok) {
@@ -108,7 +111,7 @@ export const refreshTokens = async (config: Config, call: Call): Promise<Result<
 
 	const endpoint = jsonOf(discovered.value)['token_endpoint'];
 	if (typeof endpoint !== 'string') {
-		return fail('unauthorized', `the issuer ${issuer} names no token endpoint (status ${discovered.value.status})`);
+		return fail('unauthorized', `the issuer ${issuer} did not provide a token endpoint (status ${discovered.value.status})`);
 	}
 
 	let refused = '';
@@ -123,11 +126,11 @@ export const refreshTokens = async (config: Config, call: Call): Promise<Result<
 			const {id_token: idToken, refresh_token: refreshToken} = tokens;
 			return typeof idToken === 'string'
 				? ok({idToken, refreshToken: typeof refreshToken === 'string' && refreshToken !== '' ? refreshToken : null})
-				: fail('unauthorized', `the issuer ${issuer} gave no id-token`);
+				: fail('unauthorized', `the issuer ${issuer} returned no id-token`);
 		}
 
 		refused = typeof tokens['error'] === 'string' ? tokens['error'] : `status ${answered.value.status}`;
 	}
 
-	return fail('unauthorized', `the issuer ${issuer} refused (${refused})`);
+	return fail('unauthorized', `the issuer ${issuer} rejected the request (${refused})`);
 };

@@ -7,7 +7,7 @@ import {
 } from 'node:fs';
 import type {RenewedTokens} from './oidc-refresh.ts';
 
-/** Characters that need no quotes in YAML and JSON, whatever stands around them; tokens have no others. */
+/** Whether a token can be inserted into YAML or JSON without quoting or escaping, as real tokens can. */
 const isPlain = (token: string): boolean => /^[\w+\-.\/=~]+$/iv.test(token);
 
 /** The bytes of an ASCII token inside a UTF-16 file of either byte order. */
@@ -18,10 +18,11 @@ const replaced = (text: string, before: string | undefined, after: string | null
 	: text.split(before!).join(after).split(asUtf16(before!)).join(asUtf16(after));
 
 /**
-Writes renewed tokens over the old ones in a kubeconfig, and touches nothing else in it.
-
-Guarded by `FILE.lock`, as kubectl guards its own writes; while somebody else holds it the tokens stay in memory alone, since waiting would hold up the person, and whoever holds it is renewing too.
-*/
+ * Replaces the old tokens in a kubeconfig and leaves the rest of the file untouched.
+ *
+ * Takes `FILE.lock`, as kubectl does. If another process has the lock, the tokens are kept only in memory: waiting
+ * would delay the user, and that process is refreshing them too.
+ */
 export const keepTokens = (file: string, stored: Readonly<Record<string, string>>, {idToken, refreshToken}: RenewedTokens): void => {
 	let lock: number;
 	try {
@@ -37,7 +38,7 @@ export const keepTokens = (file: string, stored: Readonly<Record<string, string>
 			writeFileSync(file, renewed, {encoding: 'latin1', mode: 0o600});
 		}
 	} catch {
-		// The tokens are good for this run all the same.
+		// The tokens still work for this run, even if they cannot be saved.
 	} finally {
 		closeSync(lock);
 		rmSync(`${file}.lock`, {force: true});

@@ -8,10 +8,10 @@ import {parseKubeconfig, type AuthProvider} from './kubeconfig.ts';
 import {refreshTokens} from './oidc-refresh.ts';
 import {keepTokens} from './oidc-store.ts';
 
-/** Milliseconds before its end from which a token counts as expired, as for client-go. */
+/** As in client-go, a token is treated as expired this long before its actual expiry. */
 const margin = 10_000;
 
-/** When a JSON web token ends, in milliseconds since the epoch; null for what is none. */
+/** Returns the expiry in milliseconds since the epoch, or null if the token is not a JWT with an `exp` claim. */
 const expiryOf = (token: string): number | null => {
 	try {
 		const {exp} = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8')) as {readonly exp?: unknown};
@@ -21,7 +21,7 @@ const expiryOf = (token: string): number | null => {
 	}
 };
 
-/** What the kubeconfig says now: kubectl or Helm may have renewed the tokens since it was read. */
+/** Rereads the kubeconfig, because kubectl or Helm may have refreshed the tokens since it was loaded. */
 export const storedNow = (username: string, {config, file}: AuthProvider): AuthProvider['config'] => {
 	try {
 		const parsed = file === null ? null : parseKubeconfig(readKubeconfigText(file));
@@ -41,10 +41,13 @@ const credentialOf = (token: string): Credential | null => {
 type Call = {readonly environment: Readonly<Record<string, string | undefined>>; readonly signal: AbortSignal};
 
 /**
-Gives the id-token of an OpenID Connect user, and renews it when it has expired.
-
-Renewed tokens are written back to the kubeconfig, as kubectl and Helm do: an issuer that changes the refresh token with every use would otherwise sign the person out of both. A kubeconfig that cannot be written is therefore no reason to try. Problems: `unauthorized`, `unreachable`, `timed-out`, `interrupted`, `kubeconfig-invalid`.
-*/
+ * Returns an OpenID Connect user's id-token, refreshing it if it has expired.
+ *
+ * Like kubectl and Helm, this saves refreshed tokens to the kubeconfig. Otherwise an issuer that rotates refresh tokens
+ * would sign the user out of both tools, so no refresh is attempted if the file is read-only.
+ *
+ * Errors: `unauthorized`, `unreachable`, `timed-out`, `interrupted`, `kubeconfig-invalid`.
+ */
 export const askOidc = async (username: string, provider: AuthProvider, call: Call): Promise<Result<Credential>> => {
 	const stored = storedNow(username, provider);
 	const held = credentialOf(stored['id-token'] ?? '');
@@ -52,9 +55,9 @@ export const askOidc = async (username: string, provider: AuthProvider, call: Ca
 		return ok(held);
 	}
 
-	const signIn = 'Sign in again, or get a fresh kubeconfig.';
+	const signIn = 'Sign in again, or get a new kubeconfig.';
 	if ((stored['refresh-token'] ?? '') === '') {
-		return fail('unauthorized', `The sign-in of user ${username} has expired, and the kubeconfig has no refresh-token to renew it.`, signIn);
+		return fail('unauthorized', `The OIDC token for user ${username} has expired, and the kubeconfig has no refresh-token to renew it.`, signIn);
 	}
 
 	if (provider.file !== null) {
@@ -63,7 +66,7 @@ export const askOidc = async (username: string, provider: AuthProvider, call: Ca
 		} catch (error) {
 			return fail(
 				'unauthorized',
-				`The sign-in of user ${username} has expired, and it is not renewed because the new tokens could not be kept in ${provider.file}: ${fileErrorWords(error)}.`,
+				`The OIDC token for user ${username} has expired. It was not refreshed because new tokens cannot be saved to ${provider.file}: ${fileErrorWords(error)}.`,
 				'Make the kubeconfig writable, or sign in again.',
 			);
 		}
@@ -71,7 +74,7 @@ export const askOidc = async (username: string, provider: AuthProvider, call: Ca
 
 	const tokens = await refreshTokens(stored, call);
 	if (!tokens.ok) {
-		return tokens.problem.code === 'unauthorized' ? fail('unauthorized', `The sign-in of user ${username} could not be renewed: ${tokens.problem.message}.`, signIn) : tokens;
+		return tokens.problem.code === 'unauthorized' ? fail('unauthorized', `Cannot refresh the OIDC token for user ${username}: ${tokens.problem.message}.`, signIn) : tokens;
 	}
 
 	if (provider.file !== null) {

@@ -1,14 +1,14 @@
 import path from 'node:path';
 import type {SessionOptions} from '../../ports/session-options.ts';
 
-/** What Helm's environment says about reaching the cluster, over what the kubeconfig says. Null and empty where it says nothing. */
+/** Settings from flags and `HELM_KUBE*` variables that override the kubeconfig. Unset values are null or empty. */
 export type Overrides = {
 	readonly context: string | null;
 	readonly server: string | null;
 	readonly token: string | null;
 	readonly asUser: string | null;
 	readonly asGroups: readonly string[];
-	/** Absolute. */
+	/** An absolute path. */
 	readonly caFile: string | null;
 	readonly insecure: boolean;
 	readonly tlsServerName: string | null;
@@ -18,7 +18,6 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 
-/** Without commas and spaces at the ends. */
 const trimmed = (list: string): string => {
 	const parts = list.split(',');
 	const first = parts.findIndex(part => part.trim() !== '');
@@ -27,10 +26,11 @@ const trimmed = (list: string): string => {
 };
 
 /**
-Reads `HELM_KUBE*` as Helm does (`pkg/cli/environment.go` of 3.22.0): an empty one says nothing, groups are split at commas, and a boolean that Go cannot parse is false.
-
-Flags take precedence over their variables.
-*/
+ * Reads `HELM_KUBE*` as Helm 3.22.0 does (`pkg/cli/environment.go`): empty variables are ignored, groups are
+ * comma-separated, and a boolean that Go cannot parse is false.
+ *
+ * Flags take precedence over variables.
+ */
 export const readOverrides = ({context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>, environment: Environment): Overrides => {
 	const said = (name: string): string | null => {
 		const value = environment[name] ?? '';

@@ -14,7 +14,7 @@ import {readOverrides} from './overrides.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What the command line says about the cluster; null where it says nothing. */
+/** Command-line flags that select the cluster. Omitted flags are null. */
 export type PlaceFlags = {
 	readonly kubeconfig: string | null;
 	readonly context: string | null;
@@ -25,19 +25,19 @@ export type PlaceFlags = {
 	readonly driver: string | null;
 };
 
-/** The one cluster, namespace and driver of a session, resolved once for our own reads and for every Helm process. */
+/** The session's cluster, namespace and storage driver, resolved once for all API requests and Helm processes. */
 export type KubernetesPlace = {
-	/** Null in a pod without a kubeconfig, and where `HELM_KUBEAPISERVER` alone names the cluster. */
+	/** Null in a pod without a kubeconfig, or when only `HELM_KUBEAPISERVER` selects the cluster. */
 	readonly context: string | null;
 	readonly server: string;
-	/** The namespace that a NAME without one is looked up in. */
+	/** The default namespace for looking up a release by name. */
 	readonly namespace: string;
-	/** Whether a list looks at all namespaces that may be read. */
+	/** Whether lists cover all readable namespaces. */
 	readonly allNamespaces: boolean;
 	readonly driver: 'secret' | 'configmap';
-	/** The kubeconfig's name of the user; null without one. */
+	/** The name of the kubeconfig user, if any. */
 	readonly user: string | null;
-	/** The kubeconfig files that were read, absolute. */
+	/** Absolute paths of the loaded kubeconfig files. */
 	readonly kubeconfigFiles: readonly string[];
 	readonly access: Access;
 	readonly helm: HelmPin;
@@ -45,36 +45,37 @@ export type KubernetesPlace = {
 
 type Looked = {readonly source: KubeconfigSource; readonly files: readonly string[]; readonly contexts: readonly string[]};
 
-/** Says where a cluster was looked for, and what would name one. */
+/** Reports which locations were searched and how to select a cluster. */
 const nowhere = ({source, files, contexts}: Looked): Result<never> => {
 	if (files.length > 0) {
 		return fail(
 			'kubeconfig-invalid',
-			`No context is chosen: ${files.join(', ')} ${files.length === 1 ? 'has' : 'have'} no current-context.`,
-			contexts.length === 0 ? 'It has no contexts either: pass another file with --kubeconfig.' : `Choose one with --context: ${contexts.toSorted().slice(0, 12).join(', ')}.`,
+			`No context is selected: ${files.join(', ')} ${files.length === 1 ? 'has' : 'have'} no current-context.`,
+			contexts.length === 0 ? 'The kubeconfig defines no contexts. Pass another file with --kubeconfig.' : `Choose one with --context: ${contexts.toSorted().slice(0, 12).join(', ')}.`,
 		);
 	}
 
 	const paths = source.paths.join(', ');
 	const atHome = source.paths.length === 0 ? 'KUBECONFIG and HOME are not set' : `${paths} does not exist, KUBECONFIG is not set`;
-	const looked = source.from === 'KUBECONFIG' ? `KUBECONFIG names ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist` : atHome;
+	const looked = source.from === 'KUBECONFIG' ? `KUBECONFIG points to ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist` : atHome;
 	return fail(
 		'kubeconfig-invalid',
-		`There is no cluster to look at: ${looked}, and this is no pod with a service account.`,
+		`No cluster is configured: ${looked}, and no in-cluster service account was found.`,
 		'Set KUBECONFIG or pass --kubeconfig; --from PATH reads a dump of release Secrets, and --demo needs no cluster.',
 	);
 };
 
-/** A DNS label, as namespaces are named. */
+/** Namespace names are DNS labels. */
 const isNamespace = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v.test(name);
 
 type ChosenNamespace = Pick<KubernetesPlace, 'namespace' | 'allNamespaces'>;
 
 /**
-The namespace to look up names in, and whether lists look at all.
-
-As a Helm plugin `HELM_NAMESPACE` is always set and `-n` never arrives, so it counts as a choice of one namespace only where it differs from the context's own.
-*/
+ * Resolves the default namespace and whether lists cover all namespaces.
+ *
+ * Helm consumes `-n` and always sets `HELM_NAMESPACE` for plugins, so that variable counts as an explicit choice only
+ * if it differs from the context's namespace.
+ */
 const chooseNamespace = (flags: PlaceFlags, environment: Environment, ofContext: string): Result<ChosenNamespace> => {
 	const ofHelm = environment['HELM_NAMESPACE'] ?? '';
 	const asked = flags.namespace ?? (ofHelm === '' || ofHelm === ofContext ? null : ofHelm);
@@ -83,16 +84,17 @@ const chooseNamespace = (flags: PlaceFlags, environment: Environment, ofContext:
 		? ok({namespace, allNamespaces: flags.allNamespaces || asked === null})
 		: fail(
 			'usage',
-			`"${namespace}" cannot be a namespace: such names have small letters, digits and dashes only.`,
+			`Invalid namespace "${namespace}": use only lowercase letters, digits and hyphens.`,
 			flags.namespace === null ? 'It comes from HELM_NAMESPACE or the kubeconfig; pass another with -n.' : null,
 		);
 };
 
 /**
-Resolves by which cluster, namespace and driver Helm and kubectl would work, from flags, environment and kubeconfig.
-
-Problems: `kubeconfig-invalid`, `driver-unsupported`, `usage` (a namespace that cannot be one). `accountFolder` is where a pod's service account is.
-*/
+ * Resolves the cluster, namespace and storage driver from flags, environment and kubeconfig, as Helm and kubectl do.
+ * `accountFolder` is the pod's service account mount.
+ *
+ * Errors: `kubeconfig-invalid`, `driver-unsupported`, `usage` (invalid namespace).
+ */
 export const resolvePlace = (flags: PlaceFlags, environment: Environment, accountFolder: string = serviceAccountFolder): Result<KubernetesPlace> => {
 	const driver = resolveDriver(flags.driver, environment);
 	if (!driver.ok) {

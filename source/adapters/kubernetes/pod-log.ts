@@ -6,17 +6,20 @@ import type {Connection} from './connection.ts';
 import {isPathSegment} from './path-segment.ts';
 import {refusalOf, type Asked} from './refusal.ts';
 
-/** Bytes that the server may send for one question. Its own limit cuts the newest lines off, so it only guards against lines without end. */
+/** The API's `limitBytes` drops the newest lines, so it is set high and only guards against extremely long lines. */
 const mostBytes = 4 * 1024 * 1024;
 
-/** Lines of a text, the oldest first; without an empty one for the line end at the text's own end. */
+/** A trailing newline does not produce an empty last line. */
 const linesOf = (text: string): readonly string[] => text === '' ? [] : text.replace(/\n$/v, '').split('\n').map(line => line.replace(/\r$/v, ''));
 
 /**
-The end of a container's log, the oldest line first; null where there is none.
-
-`limitBytes` of the API counts from the first of the asked lines, so fewer lines are asked for when it was reached: the newest must not be missing. Problems: those of a connection, `forbidden` naming `get pods/log`, `server-error` (the node does not answer).
-*/
+ * Returns the tail of a container's log, oldest line first, or null if there is no log.
+ *
+ * `limitBytes` counts from the oldest requested line. When it is reached, the request is repeated with fewer lines so
+ * that the newest are included.
+ *
+ * Errors: connection errors, `forbidden` for `get pods/log`, `server-error` if the node is unreachable.
+ */
 export const podLog = async (connection: Connection, {namespace, pod, container, previous, lines, bytes}: LogQuery, signal: AbortSignal): Promise<Result<readonly string[] | null>> => {
 	if (![namespace, pod].every(isPathSegment)) {
 		return ok(null);
@@ -25,7 +28,7 @@ export const podLog = async (connection: Connection, {namespace, pod, container,
 	const asked: Asked = {
 		verb: 'get',
 		resource: 'pods/log',
-		title: `the log of pod ${pod}, container`,
+		title: `logs for pod ${pod}, container`,
 		namespace,
 		name: container,
 	};
@@ -42,7 +45,8 @@ export const podLog = async (connection: Connection, {namespace, pod, container,
 		}
 
 		const {status, text} = answered.value;
-		// 400: the container does not run yet, or did not run before, or the pod has no such container (seen on 1.37.2).
+		// A 400 means that the container has not started, has no previous instance, or does not exist (verified on
+		// Kubernetes 1.37.2).
 		if (status === 404 || status === 400) {
 			return ok(null);
 		}

@@ -1,8 +1,11 @@
 import type {Problem} from '../../core/problem/problem.ts';
 
-/** Carries a Problem through the Kubernetes client, whose authenticators can only throw. Never leaves this folder. */
+/**
+ * Carries an AppError through the Kubernetes client, whose authenticators can only report failure by throwing. The
+ * request sender unwraps it.
+ */
 export class ProblemError extends Error {
-	override readonly name = 'ProblemError';
+	override readonly name = 'AuthenticatorError';
 	readonly problem: Problem;
 
 	constructor(problem: Problem) {

@@ -5,7 +5,6 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const ipFamily = (address: string): 'ipv4' | 'ipv6' => isIP(address) === 6 ? 'ipv6' : 'ipv4';
 
-/** The host without the brackets of an IPv6 address. */
 const bareHost = (hostname: string): string => hostname.replace(/^\[(?<address>.*)\]$/v, '$<address>');
 
 const inSubnet = (address: string, subnet: string, prefix: number): boolean => {
@@ -20,7 +19,10 @@ const isLoopback = (address: string): boolean => isIP(address) === 0
 
 const sameAddress = (one: string, other: string): boolean => inSubnet(one, other, isIP(other) === 6 ? 128 : 32);
 
-/** One entry of NO_PROXY: a CIDR range, an address, or a domain with all below it, each of the latter two with an optional port. */
+/**
+ * A NO_PROXY entry is a CIDR range, an IP address, or a domain including its subdomains. Addresses and domains may have
+ * a port.
+ */
 const isExempt = (entry: string, host: string, port: string): boolean => {
 	const cidr = /^(?<subnet>[.0-9:a-f]+)\/(?<prefix>\d{1,3})$/v.exec(entry)?.groups;
 	if (cidr !== undefined && isIP(cidr['subnet']!) !== 0) {
@@ -44,7 +46,10 @@ const isExempt = (entry: string, host: string, port: string): boolean => {
 
 const parseProxy = (value: string): URL | null => URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(value) ? value : `http://${value}`);
 
-/** The proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY ask for, by the rules of Go's net/http, which kubectl and Helm use; null for a direct way. */
+/**
+ * Applies HTTPS_PROXY, HTTP_PROXY and NO_PROXY as Go's net/http does for kubectl and Helm. Returns null for a direct
+ * connection.
+ */
 const environmentProxy = (server: URL, environment: Environment): URL | null => {
 	const either = (name: string): string => (environment[name] ?? '') === '' ? environment[name.toLowerCase()] ?? '' : environment[name]!;
 	const chosen = either(server.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY');
@@ -58,14 +63,17 @@ const environmentProxy = (server: URL, environment: Environment): URL | null => 
 	return exempt ? null : parseProxy(chosen);
 };
 
-/** The schemes that client-go takes in `proxy-url`, and `socks5h`, which Go's environment proxies may have. */
+/**
+ * The schemes that client-go accepts in `proxy-url`, plus `socks5h`, which Go accepts in proxy environment variables.
+ */
 const schemes: ReadonlySet<string> = new Set(['http:', 'https:', 'socks5:', 'socks5h:']);
 
 /**
-Decides through which proxy a server is reached: the cluster's `proxy-url` alone where it has one, else the environment's; null for none.
-
-Problem `kubeconfig-invalid`: an address that is no proxy of a kind that client-go knows.
-*/
+ * Uses the cluster's `proxy-url` if set, otherwise the proxy environment variables. Returns null for a direct
+ * connection.
+ *
+ * Fails with `kubeconfig-invalid` for a proxy URL that client-go does not support.
+ */
 export const chooseProxy = (server: string, proxyUrl: string | null, environment: Environment): Result<URL | null> => {
 	const proxy = proxyUrl === null ? environmentProxy(new URL(server), environment) : URL.parse(proxyUrl);
 	if (proxyUrl === null && proxy === null) {
@@ -76,7 +84,7 @@ export const chooseProxy = (server: string, proxyUrl: string | null, environment
 		? ok(proxy)
 		: fail(
 			'kubeconfig-invalid',
-			`${proxyUrl === null ? 'HTTPS_PROXY or HTTP_PROXY' : 'The cluster\'s proxy-url'} is no proxy that can be used.`,
-			'It looks like http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT.',
+			`${proxyUrl === null ? 'HTTPS_PROXY or HTTP_PROXY' : 'The cluster\'s proxy-url'} is not a supported proxy URL.`,
+			'Use http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT.',
 		);
 };

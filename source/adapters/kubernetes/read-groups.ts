@@ -4,13 +4,16 @@ import type {Connection} from './connection.ts';
 import {getObject, type Answered} from './get-object.ts';
 import {listWanted, type Group} from './list-wanted.ts';
 
-/** From so many objects of one kind and namespace on a list is cheaper: a page of forty objects costs as much as one to three requests for one (kube-apiserver 1.37.2 on loopback). */
+/**
+ * From this batch size, a list is cheaper than individual GETs: a page of 40 resources takes as long as one to three
+ * GETs (kube-apiserver 1.37.2 on loopback).
+ */
 const fewestToList = 3;
 
-/** Nothing that is still to be asked would be answered. */
+/** After one of these errors, all remaining requests would fail too. */
 const endsAll: ReadonlySet<ProblemCode> = new Set(['interrupted', 'unauthorized', 'unreachable', 'kubeconfig-invalid']);
 
-/** What a list tells of a group; nothing when it may not be listed or cannot be, since the objects may still be read one by one. */
+/** Returns an empty map if the list is forbidden or the server fails it, because individual GETs may still succeed. */
 const listGroup = async (connection: Connection, group: Group, signal: AbortSignal): Promise<ReadonlyMap<string, Answered>> => {
 	const listed = await listWanted(connection, group, signal);
 	if (listed.ok) {
@@ -21,7 +24,7 @@ const listGroup = async (connection: Connection, group: Group, signal: AbortSign
 	return new Map(isOver ? group.names.map(name => [name, listed]) : []);
 };
 
-/** Reads each group by a list or object by object, all of them at the same time as far as the limit allows. */
+/** Reads batches concurrently within `limit`, using either a list or individual GETs for each. */
 export const readGroups = async (connection: Connection, limit: LimitFunction, groups: readonly Group[], signal: AbortSignal): Promise<ReadonlyArray<ReadonlyMap<string, Answered | null>>> => {
 	let ended: Problem | null = null;
 	const inTurn = async <T>(work: () => Promise<T>, over: (problem: Problem) => T): Promise<T> => limit(async () => ended === null ? work() : over(ended));
@@ -40,7 +43,7 @@ export const readGroups = async (connection: Connection, limit: LimitFunction, g
 			note(answer);
 		}
 
-		// A kind whose own server hangs costs one time limit, and not one for each of its objects.
+		// If an extension API server hangs, wait for one timeout per kind instead of one per resource.
 		let silent: Answered | null = null;
 		await Promise.all(names.filter(name => !answers.has(name)).map(async name => inTurn(async () => {
 			const answer: Answered | null = silent ?? await getObject(connection, resource, name, signal);

@@ -13,11 +13,11 @@ export type Reading = {
 	readonly connection: Connection;
 	readonly kinds: Kinds;
 	readonly limit: LimitFunction;
-	/** Where a namespaced object without a namespace is. */
+	/** The default for namespaced resources that do not specify a namespace. */
 	readonly namespace: string;
 };
 
-/** One pass over the targets; null for those whose kind the last discovery still named and the server no longer has. */
+/** Reads each target once. A result is null if its kind is in cached discovery but is no longer served. */
 const readOnce = async (reading: Reading, targets: readonly ObjectName[], signal: AbortSignal): Promise<ReadonlyArray<Answered | null>> => {
 	const finder = await reading.kinds.finder(targets, signal);
 	if (!finder.ok) {
@@ -49,10 +49,12 @@ const readOnce = async (reading: Reading, targets: readonly ObjectName[], signal
 };
 
 /**
-Reads whole objects, each with its own outcome.
-
-Many of one kind and namespace come by one bounded list, the others one by one, over the one connection pool. Where listing is forbidden or fails they are read one by one too. A kind that is no longer where the last discovery saw it is looked for anew, once.
-*/
+ * Reads full resources and returns a separate result for each.
+ *
+ * Resources that share a kind and namespace are fetched with one bounded list. The rest are fetched individually, as
+ * are those whose list fails. If a cached kind is no longer served, discovery is refreshed and the read is retried
+ * once.
+ */
 export const readObjects = async (reading: Reading, targets: readonly ObjectName[], signal: AbortSignal): ReturnType<Cluster['read']> => {
 	const first = await readOnce(reading, targets, signal);
 	const moved = targets.filter((_, index) => first[index] === null);
@@ -62,6 +64,6 @@ export const readObjects = async (reading: Reading, targets: readonly ObjectName
 
 	reading.kinds.forget();
 	const again = await readOnce(reading, moved, signal);
-	const second = again.map((answer, index): Answered => answer ?? fail('server-error', `The API server says that it serves ${moved[index]!.kind} (${moved[index]!.apiVersion}), and does not know it when asked for ${moved[index]!.name}.`, 'Try again in a moment: a definition may just have been removed.'));
+	const second = again.map((answer, index): Answered => answer ?? fail('server-error', `API discovery lists ${moved[index]!.kind} (${moved[index]!.apiVersion}), but the server did not recognize that kind when reading ${moved[index]!.name}.`, 'Its CRD may have just been removed. Try again in a moment.'));
 	return first.map(answer => answer ?? second.shift()!);
 };

@@ -2,14 +2,14 @@ import type {V1Status} from '@kubernetes/client-node';
 import {fail, type Problem} from '../../core/problem/problem.ts';
 import type {Answer} from './answer.ts';
 
-/** What was asked, for the words of a refusal. */
+/** Describes an API request for error messages. */
 export type Asked = {
 	readonly verb: 'get' | 'list' | 'patch' | 'update' | 'create' | 'delete';
-	/** With its group where it has one, as `deployments.apps`. */
+	/** The plural name with its API group, such as `deployments.apps`. */
 	readonly resource: string;
-	/** How people write it: `Secrets`. */
+	/** The display name, such as `Secrets`. */
 	readonly title: string;
-	/** Null for all namespaces or none. */
+	/** Null for all namespaces or a cluster-scoped resource. */
 	readonly namespace: string | null;
 	readonly name: string | null;
 };
@@ -17,11 +17,11 @@ export type Asked = {
 type Status = {
 	readonly message: string | null;
 	readonly reason: string | null;
-	/** The object that it is about; null where it is about none, such as a kind that is not served. */
+	/** The affected resource. Null if there is none, as when the kind is not served. */
 	readonly name: string | null;
 };
 
-/** What a Status object says; nulls where the answer holds none. */
+/** Parses a Kubernetes Status object. Missing or invalid fields are null. */
 export const statusOf = (text: string): Status => {
 	try {
 		const status = JSON.parse(text) as V1Status | null;
@@ -63,18 +63,19 @@ const forbidden = (asked: Asked, message: string | null): Problem => {
 	}
 
 	const who = user === null ? 'your user' : `user "${user}"`;
-	const there = asked.namespace === null ? (asked.verb === 'list' ? ' across the cluster' : '') : ' there';
+	const there = asked.namespace === null ? (asked.verb === 'list' ? ' across the cluster' : '') : ' in that namespace';
 	const right = `${asked.verb} ${asked.resource}${asked.namespace === null ? '' : ` in ${asked.namespace}`}`;
-	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} may not ${asked.verb} ${asked.resource}${there}.${plainDenial.test(message ?? '') ? '' : quote(message)}`, user === 'system:anonymous'
-		? 'The server did not recognise any credentials: sign in, or check the user of the context.'
-		: `Ask for the right to ${right}, or choose another context with --context${asked.namespace === null && asked.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
+	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} lacks permission to ${asked.verb} ${asked.resource}${there}.${plainDenial.test(message ?? '') ? '' : quote(message)}`, user === 'system:anonymous'
+		? 'The server did not recognize any credentials. Sign in, or check the context\'s user.'
+		: `Request RBAC permission to ${right}, or choose another context with --context${asked.namespace === null && asked.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
 };
 
 /**
-Translates an answer that is no success into a Problem; null for one that is.
-
-401 `unauthorized`, 403 `forbidden` with the missing right, 404 `not-found` for one object, everything else `server-error`.
-*/
+ * Converts an error response to an AppError. Returns null for a 2xx status.
+ *
+ * 401 is `unauthorized`, 403 is `forbidden` with the missing permission, and 404 for a named resource is `not-found`.
+ * Other statuses default to `server-error`.
+ */
 export const refusalOf = (answer: Answer, asked: Asked, server: string): Problem | null => {
 	const {status} = answer;
 	if (status >= 200 && status < 300) {
@@ -95,28 +96,28 @@ export const refusalOf = (answer: Answer, asked: Asked, server: string): Problem
 	}
 
 	if (status === 400 && answer.text.includes('HTTP request to an HTTPS server')) {
-		return fail('unreachable', `The server at ${server} speaks HTTPS, and its address says http:.`, 'Correct the server address of the context: it starts with https://.').problem;
+		return fail('unreachable', `The server at ${server} requires HTTPS, but its address uses http://.`, 'Change the server address in the kubeconfig to start with https://.').problem;
 	}
 
 	const says = message === null ? '' : `: ${message}`;
 
 	if (status === 404) {
 		return asked.name !== null && asked.verb !== 'list' && asked.verb !== 'create'
-			? fail('not-found', `There is no ${objectOf(asked)}.`).problem
-			: fail('server-error', `What answers at ${server} has no ${asked.title}${says}.`, 'Check the server address of the context: a path may be missing.').problem;
+			? fail('not-found', `${objectOf(asked)} was not found.`).problem
+			: fail('server-error', `The server at ${server} returned 404 for ${asked.title}${says}.`, 'Check the server address in the kubeconfig: a path prefix may be missing.').problem;
 	}
 
 	if (status >= 300 && status < 400) {
 		return fail(
 			'server-error',
-			`What answers at ${server} sends us elsewhere (status ${status}), as a sign-in page does.`,
-			'Something between you and the cluster wants a sign-in: check the VPN, the proxy and the server address.',
+			`The server at ${server} redirected the request (status ${status}), possibly to a sign-in page.`,
+			'A gateway may require you to sign in. Check the VPN, the proxy and the server address.',
 		).problem;
 	}
 
 	return fail(
 		'server-error',
 		`The cluster at ${server} could not ${asked.verb} ${objectOf(asked)} (status ${status})${says}${says.endsWith('.') ? '' : '.'}`,
-		status === 429 || status >= 500 ? 'Try again in a moment; if it stays so, the control plane needs help.' : null,
+		status === 429 || status >= 500 ? 'Try again in a moment. If the error persists, check the health of the control plane.' : null,
 	).problem;
 };

@@ -6,14 +6,15 @@ const maxRetries = 10;
 const maxRetriesWithoutRetryAfter = 3;
 const resetDelayMs = 250;
 
-// The server's word is followed up to here; a person is waiting.
+// Caps `Retry-After`, because a user is waiting.
 const longestWait = 10_000;
 
 /**
-Milliseconds to wait before sending a reading request again; null when it should not be.
-
-429, 502, 503 and 504 are, and any 5xx with `Retry-After`, as client-go does. A connection that had served before and was cut meanwhile (the server closes idle ones) is opened anew at once; a new one that is reset, after a pause.
-*/
+ * Returns the delay before retrying a read, or null if it should not be retried.
+ *
+ * Retries 429, 502, 503 and 504, and like client-go any 5xx with `Retry-After`. A failure on a reused connection is
+ * retried immediately, because servers close idle ones. A reset on a new connection is retried after a pause.
+ */
 export const retryDelay = (outcome: Exchanged, attempt: number): number | null => {
 	if (attempt > maxRetries) {
 		return null;
@@ -36,5 +37,8 @@ export const retryDelay = (outcome: Exchanged, attempt: number): number | null =
 	return busy ? Math.min(seconds === null ? 250 * (2 ** (attempt - 1)) : seconds * 1000, longestWait) : null;
 };
 
-/** Milliseconds to wait before sending a write again; null when it should not be. 429 alone says that the server has not looked at it; what became of one that ended in any other way must be found out by reading. */
+/**
+ * Returns the delay before retrying a write, or null if it should not be retried. Only a 429 guarantees that the server
+ * did not process it; other failures require rereading the resource.
+ */
 export const writeDelay = (outcome: Exchanged, attempt: number): number | null => outcome.ok && outcome.status === 429 ? retryDelay(outcome, attempt) : null;

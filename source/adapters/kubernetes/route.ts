@@ -4,28 +4,28 @@ import tls from 'node:tls';
 import {proxyCredentials} from './proxy-credentials.ts';
 import {createTunnelAgent} from './tunnel-agent.ts';
 
-/** How requests travel to the server: where the socket goes, and how the request line and headers are written. */
+/** The host, agent, path prefix and headers used to reach the server, directly or through a proxy. */
 export type Route = {
 	readonly secure: boolean;
 	readonly host: string;
 	readonly port: number;
-	/** Null where the Kubernetes client's own agent is used, which alone speaks SOCKS. */
+	/** Null for a SOCKS proxy, which needs the Kubernetes client's own agent. */
 	readonly agent: http.Agent | null;
-	/** Before every path: the server's origin where a proxy is asked in plain HTTP. */
+	/** The prefix for request paths: the server's origin when plain HTTP goes through a proxy, otherwise empty. */
 	readonly base: string;
 	readonly headers: Readonly<Record<string, string>>;
 };
 
-/** Connections to one server at the same time. Bodies are read eight at a time, beside two lists. */
+/** Leaves room for concurrent resource reads alongside the two lists of release records. */
 export const maxSockets = 12;
 
 const bare = (hostname: string): string => hostname.replaceAll(/[\[\]]/gv, '');
 
 /**
-Lays the route to a server, direct or through a proxy, with one agent whose connections are kept open.
-
-The agent carries no certificates: each request brings its own, so that renewed ones are used at once.
-*/
+ * Creates a direct or proxied transport with one keep-alive agent.
+ *
+ * Certificates are set per request, not on the agent, so that renewed ones take effect immediately.
+ */
 export const createRoute = (server: URL, proxy: URL | null, timeout: number, tlsServerName: string | null = null): Route => {
 	const secure = server.protocol === 'https:';
 	const options: https.AgentOptions = {

@@ -14,22 +14,23 @@ import {untrustedCodes} from './network-problem.ts';
 import {ProblemError} from './problem-error.ts';
 import {maxSockets, type Route} from './route.ts';
 
-/** What one request asks for. */
 export type Asking = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
 	readonly path: string;
 	readonly accept: string;
-	/** Null where nothing is sent along. */
 	readonly body: {readonly type: string; readonly text: string} | null;
 	readonly signal: AbortSignal;
-	/** Called when an answer of status 200 begins; null for nobody. */
+	/** Called when the headers of a 200 response arrive. */
 	readonly onHeaders: (() => void) | null;
 };
 
-/** Sends requests with the credentials that hold at that moment. */
+/** Sends requests with the current credentials. */
 export type Sender = {
 	readonly send: (asking: Asking, login: LoginState) => Promise<Result<Exchanged>>;
-	/** After a certificate that nobody known has signed: whether to try again with the authorities of this machine. */
+	/**
+	 * Loads the system CAs after an untrusted certificate error. Returns true if the request should be retried with
+	 * them.
+	 */
 	readonly trustMachine: (exchanged: Exchanged) => boolean;
 	readonly close: () => void;
 };
@@ -37,10 +38,11 @@ export type Sender = {
 type SocksAgent = http.Agent & {keepAlive: boolean; options: https.AgentOptions};
 
 /**
-Corrects the Kubernetes client's SOCKS agent: it opens a connection for every request, and checks the certificate of a server at an IP address for `localhost`.
-
-Both are set on the agent, since a check that comes with a request gives that request a connection of its own.
-*/
+ * Fixes two defects in the Kubernetes client's SOCKS agent: it opens a connection per request, and it verifies the
+ * certificate against `localhost` when the server is an IP address.
+ *
+ * Both fixes go on the agent, because a per-request `checkServerIdentity` prevents connection reuse.
+ */
 const correct = (agent: SocksAgent, host: string): void => {
 	agent.keepAlive = true;
 	agent.maxSockets = maxSockets;
@@ -48,7 +50,7 @@ const correct = (agent: SocksAgent, host: string): void => {
 	agent.options.checkServerIdentity ??= (_name, certificate) => tls.checkServerIdentity(host, certificate);
 };
 
-/** Translates what the Kubernetes client throws while it fills in TLS material and credentials. */
+/** Converts an exception that the Kubernetes client threw while loading certificates or credentials. */
 const credentialProblem = (error: unknown): Result<never> => {
 	if (error instanceof ProblemError) {
 		return {ok: false, problem: error.problem};
@@ -56,15 +58,16 @@ const credentialProblem = (error: unknown): Result<never> => {
 
 	const file = (error as {readonly path?: unknown}).path;
 	return fail('kubeconfig-invalid', typeof file === 'string'
-		? `Cannot read ${file}, which the kubeconfig names: ${fileErrorWords(error)}.`
-		: `The credentials of the kubeconfig cannot be used: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
+		? `Cannot read ${file}, referenced by the kubeconfig: ${fileErrorWords(error)}.`
+		: `Cannot use the credentials in the kubeconfig: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
 };
 
 /**
-Makes the sender of a connection: one `KubeConfig` per login, asked before each request, and the route's agent.
-
-Where the kubeconfig names no authority, Node's own list is tried first and the machine's only when that fails: kubectl trusts the machine's, but loading it takes 70 ms.
-*/
+ * Creates a sender that keeps one `KubeConfig` per login and gets credentials from it before each request.
+ *
+ * If the kubeconfig has no CA, Node's bundled CAs are tried first. The system CAs, which kubectl uses, are only a
+ * fallback because loading them takes 70 ms.
+ */
 export const createSender = ({access, requestTimeout, onExchange}: ConnectOptions, route: Route, proxy: URL | null): Sender => {
 	const {origin} = new URL(access.server);
 	let client: {readonly login: LoginState; readonly config: ReturnType<typeof kubeConfigOf>} | null = null;
@@ -82,7 +85,7 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 			client = {login, config: kubeConfigOf(login.access, login.source, proxy)};
 		}
 
-		// The SOCKS agent takes its time limit from here; it would wait 30 s for a silent proxy, and keep the process alive with it.
+		// Without this timeout, the SOCKS agent waits 30 s for an unresponsive proxy and keeps the process alive.
 		const options: https.RequestOptions = {headers: {}, signal, ...route.agent === null && {timeout: requestTimeout}};
 		await client.config.applyToHTTPSOptions(options);
 		delete options.signal;
@@ -119,7 +122,8 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 					...options.headers as http.OutgoingHttpHeaders,
 					...headers,
 					accept,
-					// Node sends the body of a DELETE without a length or chunks, so that the server never sees it.
+					// Node sets neither Content-Length nor chunked encoding on a DELETE, so the server would ignore the
+					// body.
 					...body !== null && {'content-type': body.type, 'content-length': Buffer.byteLength(body.text)},
 				},
 				options,

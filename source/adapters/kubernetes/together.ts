@@ -1,15 +1,12 @@
-/** One step of one of several walks, with the walk's place in the list. */
+/** An iterator result and the index of the generator that produced it. */
 export type TogetherStep<S, R> = {readonly walk: number; readonly step: IteratorResult<S, R>};
 
 type Waiting<S, R> = Promise<TogetherStep<S, R>>;
 
 /**
-Drives several generators at the same time and gives each one's steps, and its end, as they come.
-
-Whoever stops listening early ends all of them.
-
-@yields Every step, in the order in which they come.
-*/
+ * Runs generators concurrently and yields their results, including return values, as they arrive. Stopping early closes
+ * all of them.
+ */
 export async function * together<S, R>(walks: ReadonlyArray<AsyncGenerator<S, R, void>>): AsyncGenerator<TogetherStep<S, R>, void, void> {
 	const advance = async (walk: number): Waiting<S, R> => ({walk, step: await walks[walk]!.next()});
 	const waiting = new Map(walks.map((_, walk) => [walk, advance(walk)]));
@@ -25,7 +22,7 @@ export async function * together<S, R>(walks: ReadonlyArray<AsyncGenerator<S, R,
 			yield next;
 		}
 	} finally {
-		// A generator in the middle of a request ends when the request does, which its signal sees to.
+		// Not awaited: a generator with a request in flight only finishes once its signal aborts that request.
 		for (const walk of waiting.keys()) {
 			void walks[walk]!.return(undefined as R);
 		}

@@ -8,13 +8,13 @@ import {proxyCredentials} from './proxy-credentials.ts';
 type Callback = (error: Error | null, stream: Duplex) => void;
 type ConnectionOptions = tls.ConnectionOptions & {readonly host?: string | null; readonly port?: number | string | null};
 
-/** A proxy that was reached and would not open the tunnel. */
+/** The proxy was reachable but rejected the CONNECT request. */
 export class ProxyRefusal extends Error {
-	override readonly name = 'ProxyRefusal';
+	override readonly name = 'ProxyConnectError';
 	readonly status: number;
 
 	constructor(status: number) {
-		super(`the proxy answered ${status}`);
+		super(`the proxy returned status ${status}`);
 		this.status = status;
 	}
 }
@@ -34,17 +34,18 @@ const proxyTlsOptions = (host: string, {ca, cert, key, rejectUnauthorized, check
 });
 
 /**
-An agent that reaches an HTTPS server through an HTTP proxy (CONNECT), with connections kept open as its options say.
-
-A proxy that is silent is given up after `timeout` milliseconds. While a tunnel is not open yet its socket does not keep the process alive: a person who gave up must not wait for a proxy.
-*/
+ * Creates an agent that reaches an HTTPS server through an HTTP proxy with CONNECT.
+ *
+ * An unresponsive proxy times out after `timeout` milliseconds. Until the tunnel opens, its socket does not keep the
+ * process alive, so a user who cancels does not wait for the proxy.
+ */
 export const createTunnelAgent = (proxy: URL, timeout: number, options: https.AgentOptions): https.Agent => {
 	const agent = new https.Agent(options);
 	const createConnection = (target: ConnectionOptions, callback: Callback): undefined => {
 		const destination = authority(target.host ?? 'localhost', String(target.port ?? 443));
 		const secure = proxy.protocol === 'https:';
 		const failed = (error: Error): void => {
-			// The types ask for a stream beside the error, of which there is none.
+			// The callback type requires a stream even on error.
 			callback(error, undefined as unknown as Duplex);
 		};
 
@@ -63,7 +64,7 @@ export const createTunnelAgent = (proxy: URL, timeout: number, options: https.Ag
 			socket.unref();
 		});
 		request.once('timeout', () => {
-			request.destroy(Object.assign(new Error('the proxy is silent'), {code: 'ETIMEDOUT'}));
+			request.destroy(Object.assign(new Error('the proxy did not respond'), {code: 'ETIMEDOUT'}));
 		});
 		request.once('error', failed);
 		request.once('response', response => {
@@ -80,7 +81,7 @@ export const createTunnelAgent = (proxy: URL, timeout: number, options: https.Ag
 			socket.setTimeout(0);
 			socket.ref();
 			const {host: _host, port: _port, path: _path, ...tlsOptions} = target;
-			// Node takes the name for the certificate's check from `host` where no server name is sent, as for an IP address.
+			// Without SNI, as for an IP address, Node verifies the certificate against `host`.
 			const connection = tls.connect({...tlsOptions, host: target.host ?? 'localhost', socket});
 			callback(null, connection);
 		});

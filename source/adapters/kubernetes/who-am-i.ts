@@ -7,10 +7,12 @@ import type {Connection} from './connection.ts';
 const question = JSON.stringify({apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'} satisfies V1SelfSubjectReview);
 
 /**
-Asks the API server who the person is, by a SelfSubjectReview, which it answers for everybody who is signed in and does not store. Null where it says nothing: servers before 1.28 know no such review, and some are told to refuse it.
-
-Problems: those of a connection.
-*/
+ * Gets the current username with a SelfSubjectReview, which any authenticated user may submit and the server does not
+ * store.
+ *
+ * Returns null if the server denies the review or predates it (before Kubernetes 1.28). Fails only on connection
+ * errors.
+ */
 export const whoAmI = async (connection: Connection, signal: AbortSignal): Promise<Result<string | null>> => {
 	const answered = await connection.review('selfsubjectreviews', question, signal);
 	if (!answered.ok) {
