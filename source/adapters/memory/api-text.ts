@@ -1,13 +1,13 @@
 import type {StoredObject} from '../../core/object/stored-object.ts';
 
-/** Which fields a record's writer owns, as the API server lists them. */
+/** The `fieldsV1` set that the API server records for a release record's field manager. */
 const ownedFields = (object: StoredObject): unknown => ({
 	'f:data': {'.': {}, 'f:release': {}},
 	'f:metadata': {'f:labels': {'.': {}, ...Object.fromEntries(Object.keys(object.labels).map(label => [`f:${label}`, {}]))}},
 	...(object.kind === 'Secret' && {'f:type': {}}),
 });
 
-/** A record's object as the API server answers it: one line of JSON. This text is what a backup keeps. */
+/** Serializes a release record as the API server does, on one line of JSON. Backups store this text. */
 export const apiText = (object: StoredObject, payload: string): string => JSON.stringify({
 	kind: object.kind,
 	apiVersion: 'v1',

@@ -10,9 +10,9 @@ import type {LiveObjects} from './live-objects.ts';
 import {tryApply} from './try-apply.ts';
 
 type MemoryClusterOptions = {
-	/** That of the session. */
+	/** The session's default namespace. */
 	readonly namespace: string;
-	/** Whether everything that is live is held; a recording keeps some kinds alone, and says nothing of the others than those that it says were listed. */
+	/** Whether every live resource is included. A recording covers only the kinds it contains or declares as listed. */
 	readonly isWhole: boolean;
 };
 
@@ -20,19 +20,22 @@ type Kind = {readonly apiVersion: string; readonly kind: string};
 
 const isOf = (object: Kind, kind: Kind): boolean => object.kind === kind.kind && groupOf(object.apiVersion) === groupOf(kind.apiVersion);
 
-/** A cluster in memory: who it is, what it serves, and its objects. */
+/** Creates an in-memory cluster that serves a scenario's identity, API discovery and resources. */
 export const createMemoryCluster = (facts: ScenarioFacts, live: LiveObjects, {namespace, isWhole}: MemoryClusterOptions): Cluster => {
 	const interrupted = fail('interrupted', 'Reading the cluster was interrupted.');
 	const holdsKind = (kind: Kind, within: string | null): boolean => live.all().some(object => isOf(object, kind) && object.namespace === within);
 	const wasListed = (kind: Kind, within: string | null): boolean => within !== null && facts.listed.some(listed => isOf(listed, kind) && listed.namespaces.includes(within));
-	/** Problem of a recording that does not say what was listed when it was made, about a kind that it holds nothing of: then nobody can tell whether there was none. Null where it can be told. */
+	/**
+	 * Returns an error if the recording has no resources of this kind and does not declare which kinds were listed,
+	 * because absence then proves nothing.
+	 */
 	const notTold = (kind: Kind, within: string | null): Problem | null => {
 		const isHeld = live.all().some(object => isOf(object, kind) && (within === null || object.namespace === null || object.namespace === within));
 		return isWhole || isHeld || facts.listed.length > 0
 			? null
 			: fail(
 				'not-found',
-				`The recording holds no ${kind.kind}${within === null ? '' : ` of namespace ${within}`}, and does not say what was listed when it was made, so nobody can tell what there was of that kind.`,
+				`The recording has no ${kind.kind} resources${within === null ? '' : ` in namespace ${within}`} and does not list which kinds were captured, so it is unknown whether any existed.`,
 				'Record the cluster again.',
 			).problem;
 	};
@@ -78,7 +81,7 @@ export const createMemoryCluster = (facts: ScenarioFacts, live: LiveObjects, {na
 			const labels = labelSelector(query.labelSelector);
 			const fields = fieldSelector(query.fieldSelector);
 			if (labels === null || fields === null) {
-				return fail('server-error', `${labels === null ? query.labelSelector : query.fieldSelector} is no selector.`);
+				return fail('server-error', `Invalid selector: ${labels === null ? query.labelSelector : query.fieldSelector}.`);
 			}
 
 			const found = live.all().filter(object => isOf(object, query)

@@ -11,14 +11,15 @@ const ownersOf = (value: JsonValue): readonly JsonValue[] => {
 	return isList(ownerReferences) ? ownerReferences : [];
 };
 
-/** How an object goes: when, in RFC 3339 and whole seconds, and whether what it owns is left behind. */
+/** The deletion time (RFC 3339, whole seconds) and whether to orphan dependents. */
 type Deletion = {readonly time: string; readonly isOrphaning?: boolean};
 
 /**
-Deletes an object of a cluster in memory as the API server and its garbage collector do: what it owns goes with it, and one that has a finalizer stays, being deleted, since nobody is there who handles it.
-
-The control plane's own finalizers hold nothing here.
-*/
+ * Simulates deletion and garbage collection of dependents.
+ *
+ * A resource with a finalizer stays Terminating, because no controller runs to remove it. The control plane's built-in
+ * finalizers are ignored.
+ */
 export const deleteObject = (live: LiveObjects, target: ObjectName, {time, isOrphaning = false}: Deletion): void => {
 	const value = live.get(target);
 	if (value === null) {

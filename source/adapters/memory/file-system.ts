@@ -2,20 +2,20 @@ import {fail, ok} from '../../core/problem/problem.ts';
 import {byName, newestFirst, noBackup} from '../../core/plan/backup-names.ts';
 import type {FileSystem, JournalEntry} from '../../ports/file-system.ts';
 
-/** The state folder of a demo, with a look inside. */
+/** The demo's in-memory state directory, with its contents exposed for inspection. */
 export type MemoryFileSystem = FileSystem & {
 	readonly journalled: readonly JournalEntry[];
-	/** By id, then by file name. */
+	/** File contents by backup id, then by file name. */
 	readonly backups: ReadonlyMap<string, ReadonlyMap<string, string>>;
-	/** What a person had written, by path. */
+	/** Files that the user saved, by path. */
 	readonly saved: ReadonlyMap<string, string>;
 };
 
 /**
-Journal and backups in memory: a demo leaves nothing on disk.
-
-Reading input is no part of it, since nothing is in memory to be read; a session takes that from the disk.
-*/
+ * Keeps the journal and backups in memory so that the demo writes nothing to disk.
+ *
+ * `readInput` always fails here; sessions read input files from the real file system.
+ */
 export const createMemoryFileSystem = (): MemoryFileSystem => {
 	const journalled: JournalEntry[] = [];
 	const backups = new Map<string, ReadonlyMap<string, string>>();
@@ -30,11 +30,11 @@ export const createMemoryFileSystem = (): MemoryFileSystem => {
 		},
 		async backup(id, files) {
 			if (backups.has(id)) {
-				return fail('state-unwritable', `The backup ${id} exists already.`, 'Nothing was changed.');
+				return fail('state-unwritable', `Backup ${id} already exists.`, 'Nothing was changed.');
 			}
 
 			backups.set(id, new Map(files.map(({name, content}) => [name, content])));
-			return ok(`memory of this demo, backups/${id}`);
+			return ok(`demo memory, backups/${id}`);
 		},
 		listBackups: async () => ok(newestFirst(backups.keys())),
 		async readBackup(id) {
@@ -44,14 +44,14 @@ export const createMemoryFileSystem = (): MemoryFileSystem => {
 		readJournal: async () => ok({entries: journalled, unreadable: 0}),
 		async saveFile(path, content, overwrite) {
 			if (saved.has(path) && !overwrite) {
-				return fail('usage', `${path} exists already in this demo, and is not overwritten.`, 'Name another file, or give --overwrite.');
+				return fail('usage', `${path} already exists in this demo and was not overwritten.`, 'Choose another file name, or pass --overwrite.');
 			}
 
 			saved.set(path, content);
-			return ok(`memory of this demo, ${path}`);
+			return ok(`demo memory, ${path}`);
 		},
 		async readInput(path) {
-			return fail('not-found', `There is no file ${path} in memory.`);
+			return fail('not-found', `File ${path} was not found in the in-memory file system.`);
 		},
 	};
 };

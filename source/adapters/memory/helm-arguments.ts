@@ -4,16 +4,19 @@ const global = ['namespace', 'kube-context', 'kubeconfig', 'kube-apiserver', 'ku
 
 const valued = [...global, 'history-max', 'timeout', 'template', 'cascade'];
 
-/** `--wait` and `--dry-run` take a value only behind an equals sign: `--wait legacy` means the watcher and a stray word (seen on 4.3.1). */
+/**
+ * `--wait` and `--dry-run` only take a value after an equals sign. `--wait legacy` selects the watcher strategy and
+ * adds a positional argument (verified on Helm 4.3.1).
+ */
 const switches = ['wait', 'dry-run', 'wait-for-jobs', 'no-hooks', 'cleanup-on-fail', 'force', 'debug', 'short', 'kube-insecure-skip-tls-verify', 'keep-history', 'ignore-not-found'];
 
-/** Flags that one command alone has. */
+/** Maps each command-specific flag to its command. */
 const ofCommand: ReadonlyMap<string, string> = new Map([
 	...['history-max', 'wait-for-jobs', 'cleanup-on-fail', 'force', 'recreate-pods', 'server-side', 'force-conflicts', 'force-replace'].map(flag => [flag, 'rollback'] as const),
 	...['keep-history', 'ignore-not-found', 'cascade'].map(flag => [flag, 'uninstall'] as const),
 ]);
 
-/** Flags of `helm rollback`, `helm uninstall` and `helm version`, and Helm's global ones, by major (help of 3.22.0 and 4.3.1). */
+/** Global, `rollback`, `uninstall` and `version` flags, from the help output of Helm 3.22.0 and 4.3.1. */
 const flagsOf: Readonly<Record<3 | 4, Flags>> = {
 	3: {valued: new Set([...valued, 'description']), switches: new Set([...switches, 'recreate-pods'])},
 	4: {valued: new Set([...valued, 'server-side', 'description']), switches: new Set([...switches, 'force-conflicts', 'force-replace'])},
@@ -25,13 +28,13 @@ export type HelmArguments = {
 	readonly flags: ReadonlyMap<string, string>;
 } | {
 	readonly ok: false;
-	/** As Helm prints it behind `Error: `. */
+	/** The text that Helm prints after `Error: `. */
 	readonly error: string;
 };
 
 type Flag = {readonly name: string; readonly value: string} | {readonly error: string};
 
-/** One long flag; takes its value from the arguments behind it where it needs one. */
+/** Parses one long flag, consuming the next argument from `rest` if it needs a value. */
 const readFlag = (argument: string, rest: string[], major: 3 | 4): Flag => {
 	const known = flagsOf[major];
 	const equals = argument.indexOf('=');
@@ -46,13 +49,15 @@ const readFlag = (argument: string, rest: string[], major: 3 | 4): Flag => {
 		return {error: `unknown flag: --${name}`};
 	}
 
-	// Helm 3 has truth values where Helm 4 has strategies.
+	// Helm 3 takes booleans where Helm 4 takes strategy names.
 	return major === 3 && given !== null && given !== 'true' && given !== 'false'
 		? {error: `invalid argument "${given}" for "--${name}" flag: strconv.ParseBool: parsing "${given}": invalid syntax`}
 		: {name, value: given ?? 'true'};
 };
 
-/** Reads an argument list as Helm's flag parser does: `--name=value`, `--name value`, `-n value`, switches, words. */
+/**
+ * Parses arguments as Helm does: `--name=value`, `--name value`, `-n value`, boolean flags and positional arguments.
+ */
 export const parseHelmArguments = (arguments_: readonly string[], major: 3 | 4): HelmArguments => {
 	const words: string[] = [];
 	const flags = new Map<string, string>();

@@ -8,7 +8,7 @@ import {rollBack, type RollbackRequest, type RollbackWorld} from './rollback.ts'
 import {uninstallRelease, type UninstallRequest} from './uninstall.ts';
 
 export type MemoryHelm = {
-	/** As `v4.3.1`. */
+	/** For example, `v4.3.1`. */
 	readonly version: string;
 	readonly context: string | null;
 	/** The context's namespace. */
@@ -22,7 +22,7 @@ const serverSides: ReadonlyMap<string, boolean | null> = new Map([['auto', null]
 
 type Asked = ReleaseName & {readonly revision: string | null};
 
-/** What every command that acts says first: its release, in a place that this cluster is. */
+/** Parses the release name, namespace and revision, and checks that `--kube-context` selects this cluster. */
 const askedOf = ({words, flags}: Parsed, helm: MemoryHelm, badName: (name: string) => string): Asked | {readonly error: string} => {
 	const [command = '', name, revision = null] = words;
 	if (name === undefined) {
@@ -73,7 +73,7 @@ const rollbackOf = (parsed: Parsed, helm: MemoryHelm): RollbackRequest | {readon
 	};
 };
 
-/** Milliseconds of a Go duration in the form in which commands are made here: `5m0s`. */
+/** Supports only the Go duration format that our own Helm commands use, such as `5m0s`. */
 const milliseconds = (text: string): number => {
 	const {minutes = '0', seconds = '0'} = /^(?:(?<minutes>\d+)m)?(?:(?<seconds>[\d.]+)s)?$/v.exec(text)?.groups ?? {};
 	return ((Number(minutes) * 60) + Number(seconds)) * 1000;
@@ -110,13 +110,15 @@ const foundOf = (version: string): HelmFound => {
 };
 
 /**
-Helm for a cluster in memory. It understands `rollback`, `uninstall` and `version`, says everything else as an unknown command, and refuses with Helm's own words.
-
-An interruption ends it as a signal ends `helm rollback` and `helm uninstall`, which handle none: the record stays `pending-rollback` or `uninstalling`.
-*/
+ * Simulates `helm rollback`, `helm uninstall` and `helm version` on an in-memory cluster, with Helm's own error
+ * messages. Other commands are reported as unknown.
+ *
+ * The real commands do not handle signals, so an interruption leaves the release in `pending-rollback` or
+ * `uninstalling` here too.
+ */
 export const createMemoryHelmRunner = (world: Omit<RollbackWorld, 'major' | 'minor'>, helm: MemoryHelm): HelmRunner => ({
-	find: async signal => signal.aborted ? fail('interrupted', 'Looking for Helm was interrupted.') : ok(foundOf(helm.version)),
-	// Nothing outlives a cluster in memory.
+	find: async signal => signal.aborted ? fail('interrupted', 'The search for the Helm binary was interrupted.') : ok(foundOf(helm.version)),
+	// An in-memory cluster has no Helm processes left over from earlier runs.
 	running: async () => [],
 	async * run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
 		const ended = (exitCode: number | null, lines: readonly string[], by: string | null = null): Result<HelmExit> => ok({

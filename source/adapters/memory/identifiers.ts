@@ -1,10 +1,11 @@
 import {createHash} from 'node:crypto';
 
 /**
-Uids and resourceVersions of a cluster in memory, the same ones in every run, so that pictures and tests of it are the same too.
-
-A uid has the form of the API server's (a version 4 UUID); a resourceVersion is one number higher at each write, whatever is written.
-*/
+ * Generates deterministic uids and resourceVersions, so that screenshots and tests are reproducible.
+ *
+ * Uids are formatted as version 4 UUIDs, like the API server's. The resourceVersion is one counter that increases with
+ * every write.
+ */
 export const createIdentifiers = (seed: string, newestVersion: number): {readonly uid: () => string; readonly resourceVersion: () => string} => {
 	let uids = 0;
 	let version = newestVersion;
@@ -21,10 +22,10 @@ export const createIdentifiers = (seed: string, newestVersion: number): {readonl
 	};
 };
 
-/** A time as the API server writes it: RFC 3339 in UTC, whole seconds. */
+/** Formats a time as the API server does: RFC 3339 in UTC, whole seconds. */
 export const serverSeconds = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
-/** The highest resourceVersion that is a number; a cluster in memory counts on from there. */
+/** Returns the highest numeric resourceVersion, from which the in-memory cluster continues counting. */
 export const newestVersion = (objects: Iterable<{readonly resourceVersion: string | null}>): number => {
 	let newest = 1000;
 	for (const {resourceVersion} of objects) {

@@ -21,15 +21,14 @@ import {
 } from './ownership.ts';
 import {unwantedPart, without} from './remove.ts';
 
-/** A server-side apply by Helm. */
 export type Apply = {
-	/** Null where there is no such object yet. */
+	/** Null if the resource does not exist yet. */
 	readonly live: JsonValue;
 	readonly desired: JsonValue;
 	readonly force: boolean;
-	/** Whether what Helm once patched client-side is taken over first. */
+	/** Whether to first migrate ownership of the fields that Helm wrote client-side. */
 	readonly migrates: boolean;
-	/** What the manifest before says, with what Helm adds; null where it has no such object, or nobody knows. */
+	/** The resource in the previous manifest, with Helm's ownership metadata. Null if absent or unknown. */
 	readonly previous: JsonValue;
 	/** RFC 3339, whole seconds. */
 	readonly time: string;
@@ -37,33 +36,37 @@ export type Apply = {
 
 export type Applied = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly conflicts: readonly Conflict[]};
 
-/** The one who applies. */
 export const helm = 'helm';
 
-/** The entries of an object's `managedFields` as they stand there. */
 export const rawEntries = (object: JsonValue): readonly RawEntry[] => {
 	const entries = mappingAt(object, 'metadata')['managedFields'] ?? null;
 	return isList(entries) ? entries.filter(isMapping) : [];
 };
 
-/** The object with other entries; without any the key is left out. */
+/** Replaces `managedFields`, omitting the key if there are no entries. */
 export const withEntries = (object: JsonValue, entries: readonly RawEntry[]): JsonValue => {
 	const {managedFields: _, ...metadata} = mappingAt(object, 'metadata');
 	return isMapping(object) ? {...object, metadata: {...metadata, ...entries.length > 0 && {managedFields: entries}}} : object;
 };
 
 /**
-What a writer of Helm's holds and may take away. A client-side write is booked as the owner of what the server filled in too, which comes back at once: of that only what the manifest before says counts.
-*/
+ * Returns the fields of a Helm entry that an apply can remove. A client-side write also owns server defaults, which
+ * would be restored immediately, so only its fields from the previous manifest count.
+ */
 const takenAway = (entry: ManagedEntry, previous: JsonValue): readonly FieldPath[] => entry.operation === 'Apply' ? entry.paths() : entry.paths().filter(path => valueAt(previous, path) !== null);
 
-/** Whether a field is there no more. What was given in `stringData` stands elsewhere, and nobody can take it away there. */
+/**
+ * `stringData` fields never count as absent: the server stores them under `data`, where an apply cannot remove them.
+ */
 export const isGone = (value: JsonValue, path: FieldPath): boolean => path[0] !== 'stringData' && valueAt(value, path) === null;
 
-/** Whether a write took a field away. An entry of another version names fields that this one does not show. */
+/**
+ * Checks that the field existed before the write, because an entry for another API version can list fields that this
+ * version lacks.
+ */
 export const wentAway = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => valueAt(before, path) !== null && isGone(after, path);
 
-/** The object without the parts that Helm held, no longer wants, and nobody else holds, the outermost first. */
+/** Removes fields that only Helm owned and that are no longer desired, outermost first. */
 const dropped = (live: JsonValue, desired: JsonValue, held: readonly FieldPath[], isShared: (path: FieldPath) => boolean): JsonValue => {
 	let value = live;
 	for (const path of held.toSorted((one, other) => one.length - other.length)) {
@@ -77,10 +80,12 @@ const dropped = (live: JsonValue, desired: JsonValue, held: readonly FieldPath[]
 };
 
 /**
-What a server-side apply by Helm makes of an object, as far as the tables of 1.37.2 and the object's own `managedFields` tell: what is wanted is put in and held, what Helm alone held and no longer wants goes, what others hold with another value is a conflict unless forced.
-
-The server's defaults are left out. An apply that changes nothing leaves the object as it is, its times too (seen on 1.37.2).
-*/
+ * Simulates Helm's server-side apply, using the Kubernetes 1.37.2 schema tables and the resource's `managedFields`.
+ *
+ * Helm sets and owns the desired fields, and fields that only Helm owned are removed when no longer desired. Changing
+ * another manager's field is a conflict unless forced. Server defaults are not added. A no-op apply changes nothing,
+ * not even timestamps (verified on 1.37.2).
+ */
 export const applied = ({live, previous, desired: document, force, migrates, time}: Apply): Applied => {
 	const desired = sendable(document);
 	const wanted = asServed(desired);

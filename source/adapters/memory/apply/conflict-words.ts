@@ -2,7 +2,7 @@ import {serverPath} from '../../../core/drift/conflict-blame.ts';
 import type {Conflict} from '../../../core/drift/next/conflicts.ts';
 import type {ApplyConflict} from '../../../ports/cluster.ts';
 
-/** Conflicts as the API server tells them. */
+/** Converts conflicts to the form that the API server reports. */
 export const applyConflicts = (conflicts: readonly Conflict[]): readonly ApplyConflict[] => conflicts.map(({entry, path}) => ({
 	manager: entry.manager,
 	subresource: entry.subresource,
@@ -16,7 +16,10 @@ const nameOf = ({manager, subresource, apiVersion}: ApplyConflict): string => [
 	...apiVersion === null ? [] : [`using ${apiVersion}`],
 ].join(' ');
 
-/** The API server's sentence about conflicts: one on a line, several as a list for each manager (seen on 1.37.2). */
+/**
+ * Reproduces the API server's message: one line for a single conflict, otherwise a list per field manager (verified on
+ * Kubernetes 1.37.2).
+ */
 export const conflictMessage = (conflicts: readonly ApplyConflict[]): string => {
 	const [first] = conflicts;
 	if (conflicts.length === 1) {

@@ -14,7 +14,7 @@ import type {RawChange} from '../../../core/drift/types.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import {at, type KindGround, type Mapping} from './ground.ts';
 
-/** What is put over what. */
+/** The live and desired values, with the schema and field managers that determine how they merge. */
 export type Merge = {
 	readonly have: JsonValue;
 	readonly want: JsonValue;
@@ -22,17 +22,19 @@ export type Merge = {
 	readonly managers: readonly ManagedEntry[];
 };
 
-/** A place in both sides. */
+/** The current field path in both values, and whether it is inside an atomic value. */
 type Spot = {readonly path: FieldPath; readonly shape: readonly string[]; readonly isPart: boolean};
 
 const meanings = folds.filter(({kind}) => kind === 'meaning');
 
-/** Takes out what is null: the API server drops it. Items of lists stay. */
+/** Drops null fields, as the API server does. Null list items are kept. */
 const withoutNulls = (value: JsonValue): JsonValue => isMapping(value)
 	? Object.fromEntries(Object.entries(value).filter(([, inner]) => inner !== null).map(([key, inner]) => [key, withoutNulls(inner)]))
 	: (isList(value) ? value.map(item => withoutNulls(item)) : value);
 
-/** Puts one object's parts over another's, and asks the folds where the API server would write something down otherwise. */
+/**
+ * Creates a recursive merge function that uses the drift normalizers to predict how the API server stores each value.
+ */
 const createMerge = ({have: live, want: desired, ground, managers}: Merge) => {
 	const {group, kind, apiVersion, proven} = ground;
 	const context: Omit<FoldContext, 'storedParent' | 'liveParent' | 'shape'> = {
@@ -46,20 +48,23 @@ const createMerge = ({have: live, want: desired, ground, managers}: Merge) => {
 		surroundings: noSurroundings,
 	};
 
-	/** Whether both sides mean the same, so that the server leaves what is there: a default, another writing of a quantity, an empty mapping. */
+	/**
+	 * Whether the server would keep the live value because the difference is only a default, a quantity format or an
+	 * empty mapping.
+	 */
 	const isMeant = (change: Omit<RawChange, 'path'>, {path, shape}: Spot, parents: readonly [stored: JsonValue, live: JsonValue]): boolean => meanings.some(({reason}) =>
 		reason({...change, path}, {...context, storedParent: parents[0], liveParent: parents[1], shape}) !== null);
 
 	const below = ({path, shape, isPart}: Spot, step: Segment): Spot => ({path: [...path, step], shape: [...shape, typeof step === 'string' ? step : '[]'], isPart});
 
-	/** What of a mapping that is written as one piece comes back by itself. */
+	/** Keys that the server would fill in again after the mapping is replaced. */
 	const refilled = (have: Mapping, want: Mapping, spot: Spot): readonly string[] => Object.keys(have).filter(key => at(want, key) === null
 		&& ((Object.hasOwn(want, key) && have[key] === '') || isMeant({change: 'extra', stored: null, live: have[key]!}, below(spot, key), [want, have])));
 
 	const mappings = (have: Mapping, want: Mapping, spot: Spot): JsonValue => {
 		const isWhole = spot.isPart || isPiece(group, kind, spot.shape);
 		const refills = new Set(refilled(have, want, spot));
-		// What is wanted as null is written like what a piece lacks: the server fills in its own.
+		// An explicit null acts like a key omitted from an atomic mapping: the server applies its default.
 		const kept = Object.keys(have).filter(key => refills.has(key) || (!isWhole && !Object.hasOwn(want, key)));
 		const wanted = Object.keys(want).filter(key => want[key] !== null
 			&& (Object.hasOwn(have, key) || !isMeant({change: 'missing', stored: want[key]!, live: null}, below(spot, key), [want, have])));
@@ -103,10 +108,11 @@ const createMerge = ({have: live, want: desired, ground, managers}: Merge) => {
 };
 
 /**
-Puts what is wanted over what is there, as a server-side apply or a strategic patch does: mappings key by key, lists by merge keys or by value, and everything that is one piece as a whole. What is there and not wanted stays, in a piece only what the API server fills in itself.
-
-A value that means the same stays as the server writes it: `100m` under a wanted `0.1`.
-*/
+ * Merges the desired value into the live one, like server-side apply or a strategic merge patch.
+ *
+ * Mappings merge by key and lists by merge key or value, keeping extra live fields. Atomic values are replaced, except
+ * for server defaults. An equivalent value keeps the server's format, so a live `100m` stays when `0.1` is desired.
+ */
 export const merged = (merge: Merge): JsonValue => merge.have === null
 	? withoutNulls(merge.want)
 	: createMerge(merge)(merge.have, merge.want, {path: [], shape: [], isPart: false}, [null, null]);

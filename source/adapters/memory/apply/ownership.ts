@@ -10,7 +10,6 @@ import type {Ground} from '../../../core/drift/walk.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import type {Mapping} from './ground.ts';
 
-/** An entry of `managedFields` as it stands there. */
 export type RawEntry = Mapping;
 
 const keyOf = (step: Segment): string => {
@@ -29,7 +28,10 @@ type Tree = Map<string, Tree>;
 
 const printed = (tree: Tree): JsonValue => Object.fromEntries([...tree].map(([key, inner]) => [key, printed(inner)]));
 
-/** A set of fields as the API server writes it: `f:` keys, `k:` items by merge keys, `v:` items by value, and `.` for one that is held beside what is in it. */
+/**
+ * Encodes paths as `fieldsV1`: `f:` for fields, `k:` for list items by merge key, `v:` for items by value, and `.` for
+ * a node that is owned along with its children.
+ */
 export const fieldsV1Of = (paths: readonly FieldPath[]): JsonValue => {
 	const root: Tree = new Map();
 	const nodes = paths.map(path => {
@@ -52,12 +54,15 @@ export const fieldsV1Of = (paths: readonly FieldPath[]): JsonValue => {
 	return printed(root);
 };
 
-/** Keys that the API server keeps out of every set: they say which object it is. */
+/** The API server omits the fields that identify a resource from every field set. */
 const isIdentity = ([first, second]: FieldPath): boolean => first === 'apiVersion' || first === 'kind' || (first === 'metadata' && (second === 'name' || second === 'namespace'));
 
 const shapeOf = (path: FieldPath): readonly string[] => path.map(step => typeof step === 'string' ? step : '[]');
 
-/** The part of a leaf's path that is held: down to a list of one piece, or a mapping of one piece, unless somebody is seen to hold a part of it. */
+/**
+ * Truncates a path at the first atomic list or mapping. A mapping is not treated as atomic if a field manager owns
+ * something inside it.
+ */
 const heldPart = (path: FieldPath, {group, kind}: Ground, entries: readonly ManagedEntry[]): FieldPath => {
 	const shape: string[] = [];
 	for (const [index, step] of path.entries()) {
@@ -71,13 +76,16 @@ const heldPart = (path: FieldPath, {group, kind}: Ground, entries: readonly Mana
 	return path;
 };
 
-/** A list without items whose items are held one by one holds nothing itself. */
+/** An empty list whose items are owned individually adds no owned fields. */
 const isEmptyUnion = (value: JsonValue, path: FieldPath, {group, kind, proven}: Ground): boolean => isList(value) && value.length === 0
 	&& listFormOf(group, kind, shapeOf(path), proven).by !== 'position';
 
 const itemsOn = (path: FieldPath): readonly FieldPath[] => path.flatMap((step, index) => typeof step === 'string' ? [] : [path.slice(0, index + 1)]);
 
-/** The fields that whoever applies a document holds then: its leaves, those that are null or empty too, and the items of lists on the way to them. */
+/**
+ * Returns the fields that a manager owns after applying a document: all leaves, including null and empty ones, and the
+ * list items that contain them.
+ */
 export const fieldsOf = (document: JsonValue, ground: Ground, entries: readonly ManagedEntry[]): readonly FieldPath[] => {
 	const held = leavesOf(document, ground)
 		.filter(({path, value}) => !isIdentity(path) && !isEmptyUnion(value, path, ground))
@@ -89,7 +97,10 @@ export const fieldsOf = (document: JsonValue, ground: Ground, entries: readonly 
 	return new Map(held).values().toArray();
 };
 
-/** Entries with some fields taken out of them; an entry that holds nothing any more goes, one that never said what it holds stays. */
+/**
+ * Removes fields from `managedFields` entries. Entries that become empty are dropped; entries that listed no fields are
+ * kept.
+ */
 export const withoutFields = (entries: readonly RawEntry[], isLost: (path: FieldPath, entry: RawEntry) => boolean): readonly RawEntry[] => entries.flatMap(entry => {
 	const paths = heldPaths(readFieldsV1(entry['fieldsV1'] ?? null));
 	const kept = paths.filter(path => !isLost(path, entry));
@@ -100,11 +111,11 @@ export const withoutFields = (entries: readonly RawEntry[], isLost: (path: Field
 	return kept.length === 0 ? [] : [{...entry, fieldsV1: fieldsV1Of(kept)}];
 });
 
-/** Whether an entry of `managedFields` is that of a writer. */
+/** Ignores entries for subresources. A null `operation` matches both Apply and Update. */
 export const isEntryOf = (entry: JsonValue, manager: string, operation: 'Apply' | 'Update' | null): boolean => isMapping(entry)
 	&& textAt(entry, 'manager') === manager
 	&& (textAt(entry, 'subresource') ?? '') === ''
 	&& (operation === null || textAt(entry, 'operation') === operation);
 
-/** Whether any of the entries holds a field or anything in it. */
+/** Whether any entry owns the field or one of its descendants. */
 export const isHeldBy = (entries: readonly ManagedEntry[], path: FieldPath): boolean => entries.some(entry => isHolder(entry, path));

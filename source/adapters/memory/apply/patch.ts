@@ -30,23 +30,22 @@ import {
 } from './ownership.ts';
 import {unwantedPart, without} from './remove.ts';
 
-/** A client-side patch by Helm. */
 export type Patch = {
-	/** Null where there is no such object yet. */
+	/** Null if the resource does not exist yet. */
 	readonly live: JsonValue;
-	/** What the manifest before says, with what Helm adds; null where it has no such object. */
+	/** The resource in the previous manifest, with Helm's ownership metadata. Null if absent. */
 	readonly previous: JsonValue;
 	readonly desired: JsonValue;
 	/** RFC 3339, whole seconds. */
 	readonly time: string;
 };
 
-/** Three-way: what the manifest before had and this one lacks goes, what is wanted is put in, the rest stays. */
+/** Removes fields dropped since the previous manifest, sets the desired fields and keeps the rest. */
 const threeWay = (live: JsonValue, previous: JsonValue, wanted: JsonValue, ground: KindGround): JsonValue => {
 	let value = live;
 	for (const {path} of leavesOf(previous, ground)) {
 		const part = unwantedPart(wanted, path);
-		// A list of one piece is written as a whole anyway.
+		// Atomic lists are replaced whole, so their items need no removal.
 		if (part !== null && typeof part.at(-1) !== 'number') {
 			value = without(value, part);
 		}
@@ -60,7 +59,10 @@ const threeWay = (live: JsonValue, previous: JsonValue, wanted: JsonValue, groun
 	});
 };
 
-/** Only what differs between two manifests, whatever is live: Helm does not know the kind. Lists are one piece. */
+/**
+ * For kinds it does not know, Helm patches only the difference between the two manifests and ignores live state. Lists
+ * are atomic.
+ */
 const twoManifests = (live: JsonValue, previous: JsonValue, wanted: JsonValue): JsonValue => {
 	if (sameValue(previous, wanted)) {
 		return live;
@@ -79,17 +81,17 @@ const twoManifests = (live: JsonValue, previous: JsonValue, wanted: JsonValue): 
 	};
 };
 
-/** Whether a patch changed what stands at a field. */
 const isChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
 	const [one, other] = [valueAt(before, path), valueAt(after, path)];
 	return one === null || other === null ? one !== other : !sameValue(one.value, other.value);
 };
 
 /**
-What a client-side patch by Helm makes of an object: a three-way merge with the live object for kinds that Helm knows, and for others the difference between two manifests.
-
-Whoever patches takes what it changes from everybody else; a patch of nothing is not sent (seen on 3.22.0). The server's defaults are left out, and of an object that the manifest before lacks nothing is taken away.
-*/
+ * Simulates Helm's client-side patch: a three-way merge for built-in kinds and a two-way merge for others.
+ *
+ * Helm takes ownership of every field it changes and does not send an empty patch (verified on Helm 3.22.0). Server
+ * defaults are not added. Nothing is removed from a resource that was not in the previous manifest.
+ */
 export const patched = ({live, previous, desired, time}: Patch): JsonValue => {
 	const wanted = asServed(sendable(desired));
 	const ground = groundOf(wanted, readManagedFields(live));

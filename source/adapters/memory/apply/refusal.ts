@@ -17,15 +17,16 @@ const isChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolea
 	return one === null || other === null ? one !== other : !sameValue(one.value, other.value);
 };
 
-/** The outermost field around a change that the API lets nobody change; null where it may be changed. */
+/** Returns the outermost immutable field that contains the change, or null if the change is allowed. */
 const sealedPart = (wanted: JsonValue, live: JsonValue, after: JsonValue, path: FieldPath): FieldPath | null => {
 	const parts = path.map((_, index) => path.slice(0, index + 1));
 	return parts.find(part => sealedChange(wanted, live, part, valueAt(after, part)) !== null) ?? null;
 };
 
 /**
-What the API server says when it refuses the object that a write would leave, as its validation of 1.37 goes; null where nothing speaks against it. Only kinds that the API itself defines have rules that are known here, and a new object is not looked at.
-*/
+ * Returns the validation error that Kubernetes 1.37 would report for an update, or null if it is valid. Custom
+ * resources and new resources are not validated.
+ */
 export const refusalOf = ({apiVersion, kind, name}: ObjectName, live: JsonValue, desired: JsonValue, after: JsonValue): string | null => {
 	if (live === null || !isTyped(apiVersion, kind)) {
 		return null;

@@ -5,7 +5,7 @@ import type {JsonValue} from '../../../core/record/types.ts';
 
 const isEmpty = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
-/** The value without what stands at a path. A mapping that is empty then goes too, as the API server leaves it out. */
+/** Removes the field at a path. Mappings left empty are removed too, because the API server omits them. */
 export const without = (value: JsonValue, path: FieldPath): JsonValue => {
 	const [step, ...rest] = path;
 	const found = step === undefined ? null : stepInto(value, step);
@@ -28,7 +28,10 @@ export const without = (value: JsonValue, path: FieldPath): JsonValue => {
 	return isGone ? others : {...value, [step]: inner};
 };
 
-/** The part of a path down to its first step that leads nowhere in a document; null where all of it stands there, be it as null. */
+/**
+ * Returns the shortest prefix of a path that is missing from the document, or null if the whole path exists. A null
+ * value counts as present.
+ */
 export const unwantedPart = (document: JsonValue, path: FieldPath): FieldPath | null => {
 	const length = path.findIndex((_, index) => valueAt(document, path.slice(0, index + 1)) === null);
 	return length === -1 ? null : path.slice(0, length + 1);
