@@ -5,11 +5,14 @@ import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {LedgerWriter} from '../../ports/ledger-writer.ts';
 import type {Records, RecordWrite, Written} from './records.ts';
 
-const moved = ({kind, name, namespace}: StoredObject, status: number): ReturnType<typeof fail> => fail('moved', `${kind} ${name} in ${namespace ?? 'no namespace'} was ${status === 404 ? 'deleted' : 'written'} since it was read.`, 'Nothing was written. Read the release again, and look at the new plan.');
+const moved = ({kind, name, namespace}: StoredObject, status: number): ReturnType<typeof fail> => fail('moved', `${kind} ${name} in ${namespace ?? 'no namespace'} was ${status === 404 ? 'deleted' : 'modified'} after it was read.`, 'Nothing was written. Reload the release and review the new plan.');
 
 const resultOf = (written: Written, object: StoredObject): Result<StoredRecord> => written.ok ? ok(written.record) : moved(object, written.status);
 
-/** Writes the records of a cluster in memory as a cluster's are written: held to uid and resourceVersion, annotations kept. */
+/**
+ * Writes in-memory release records. Like the Kubernetes writer, it uses uid and resourceVersion preconditions and
+ * preserves annotations.
+ */
 export const createMemoryLedgerWriter = (records: Records): LedgerWriter => {
 	const writeOf = (object: StoredObject, payload: string, labels: RecordWrite['labels']): RecordWrite => ({
 		driver: object.kind === 'Secret' ? 'secret' : 'configmap',

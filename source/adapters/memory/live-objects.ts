@@ -10,18 +10,20 @@ import {mappingAt} from './apply/ground.ts';
 import {createIdentifiers, newestVersion, serverSeconds} from './identifiers.ts';
 
 export type LiveObjects = {
-	/** Where an object is: a namespaced one without a namespace in the session's, a cluster-scoped one in none. */
+	/**
+	 * Resolves the namespace. Namespaced resources default to the session's namespace; cluster-scoped ones get null.
+	 */
 	readonly place: (target: ObjectName) => ObjectName;
-	/** The whole object; null where there is none. */
+	/** Returns the full resource, or null if it does not exist. */
 	readonly get: (target: ObjectName) => JsonValue;
-	/** In the order in which they came. */
+	/** Returns all resources in insertion order. */
 	readonly all: () => readonly ScenarioObject[];
-	/** Holds an object from now on, with the server's part of its metadata. One that is the same as before is left as it is. */
+	/** Stores a resource and sets its server-managed metadata. Writing an unchanged resource is a no-op. */
 	readonly write: (target: ObjectName, value: JsonValue) => void;
 	readonly remove: (target: ObjectName) => void;
 };
 
-/** Objects of the core group have no generation, but for Pods; the others count what is written to their spec. */
+/** The generation counts spec changes. Resources in the core API group have none, except for Pods. */
 const generationOf = (target: ObjectName, before: JsonValue, after: JsonValue): Readonly<Record<string, JsonValue>> => {
 	const {generation = null} = mappingAt(before, 'metadata');
 	if (before === null) {
@@ -32,7 +34,7 @@ const generationOf = (target: ObjectName, before: JsonValue, after: JsonValue): 
 	return typeof generation === 'number' ? {generation: isSame ? generation : generation + 1} : {};
 };
 
-/** The objects of a cluster in memory beside Helm's records, whole. `namespace` is the session's. */
+/** In-memory storage for all resources other than release records. `namespace` is the default namespace. */
 export const createLiveObjects = (recorded: readonly ScenarioObject[], kinds: readonly ServedKind[], namespace: string, clock: Clock): LiveObjects => {
 	const place: LiveObjects['place'] = target => ({...target, namespace: isNamespaced(target.apiVersion, target.kind, kinds) ? target.namespace ?? namespace : null});
 	const keyOf = (target: ObjectName): string => addressOf(place(target));

@@ -19,14 +19,14 @@ import {deleteObject} from './delete-object.ts';
 import {serverSeconds} from './identifiers.ts';
 import type {LiveObjects} from './live-objects.ts';
 
-const moved = (target: ObjectName, what: string): ReturnType<typeof fail> => fail('moved', `${liveWords(target)} ${what} since it was read.`, 'Nothing was written to it. Look at the new plan.');
+const moved = (target: ObjectName, what: string): ReturnType<typeof fail> => fail('moved', `${liveWords(target)} ${what} after it was read.`, 'helm-triage did not change it. Review the new plan.');
 
 const finalizersIn = (live: JsonValue): readonly JsonValue[] => {
 	const {finalizers = null} = mappingAt(live, 'metadata');
 	return isList(finalizers) ? finalizers : [];
 };
 
-/** Books what was written to our manager, and takes it from who held it with another value, as an update does. */
+/** Transfers ownership of the changed fields to helm-triage's field manager, as the API server does on an update. */
 const booked = (written: JsonValue, {changes}: ObjectContent, apiVersion: string, time: string): JsonValue => {
 	const paths = changes.map(({pointer}) => keysIn(pointer));
 	const isWritten = new Set(paths.map(path => JSON.stringify(path)));
@@ -46,7 +46,10 @@ const booked = (written: JsonValue, {changes}: ObjectContent, apiVersion: string
 		}]]);
 };
 
-/** Writes the objects of a cluster in memory as a cluster's are written: by JSON patch, held to uid and resourceVersion; what is deleted takes what it owns along, and waits for its finalizers. */
+/**
+ * Writes in-memory resources like the API server. JSON patches have uid and resourceVersion preconditions; deletion
+ * cascades to dependents and waits for finalizers.
+ */
 export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): ObjectWriter => {
 	const now = (): string => serverSeconds(clock.now());
 
@@ -60,12 +63,12 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Objec
 
 			const patched = applyJsonPatch(held, jsonPatchOf(read, content));
 			if (!patched.ok) {
-				return patched.failed.op === 'test' ? moved(target, 'was written by somebody else') : fail('server-error', `The patch of ${addressOf(target)} has no place for ${patched.failed.path}.`);
+				return patched.failed.op === 'test' ? moved(target, 'was modified by another client') : fail('server-error', `Cannot patch ${addressOf(target)}: path ${patched.failed.path} does not exist.`);
 			}
 
 			const refusal = refusalOf(target, held, patched.value, patched.value);
 			if (refusal !== null) {
-				return fail('server-error', `The cluster refuses to patch ${addressOf(target)}: ${refusal}`, 'Nothing was written to it.');
+				return fail('server-error', `The API server rejected the patch for ${addressOf(target)}: ${refusal}`, 'The resource was not changed.');
 			}
 
 			const written = booked(patched.value, content, target.apiVersion, now());
@@ -81,7 +84,7 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Objec
 			const target = liveName(read);
 			const [held, wanted] = [liveObjectOf(live.get(target)), liveObjectOf(read)];
 			if (held === null || held.uid !== wanted?.uid || held.resourceVersion !== wanted.resourceVersion) {
-				return moved(target, live.get(target) === null ? 'was deleted' : 'was written by somebody else');
+				return moved(target, live.get(target) === null ? 'was deleted' : 'was modified by another client');
 			}
 
 			deleteObject(live, target, {time: now(), isOrphaning: propagation === 'Orphan'});

@@ -5,7 +5,10 @@ import type {Scenario} from '../../ports/scenario.ts';
 import {createMemoryCluster} from './cluster.ts';
 import {createLiveObjects} from './live-objects.ts';
 
-/** The cluster of a recording that is only looked at: read when it is first asked for, and it never changes. `namespace` is the session's; null means the recorded context's. */
+/**
+ * A read-only cluster backed by a recording, which is loaded on first use. A null `namespace` selects the namespace of
+ * the recorded context.
+ */
 export const createRecordedCluster = (load: (signal: AbortSignal) => Promise<Result<Scenario>>, clock: Clock, namespace: string | null): Cluster => {
 	let cluster: Cluster | null = null;
 	const opened = async (signal: AbortSignal): Promise<Result<Cluster>> => {
@@ -37,9 +40,9 @@ export const createRecordedCluster = (load: (signal: AbortSignal) => Promise<Res
 			return found.ok ? found.value.read(targets, signal) : targets.map(() => found);
 		},
 		list: async (query, signal) => ask(signal, async ({list}) => list(query, signal)),
-		dryRunApply: async () => fail('usage', 'This was read from files: there is no API server to try an apply on.', 'Ask the cluster itself, without --from.'),
+		dryRunApply: async () => fail('usage', 'A server-side dry run needs an API server, but the input was read from files.', 'Run the command against the cluster, without --from.'),
 		log: async (query, signal) => ask(signal, async ({log}) => log(query, signal)),
-		may: async () => fail('not-found', 'This was read from files: who may do what does not stand in them.', 'Ask the cluster itself, without --from.'),
-		whoAmI: async () => fail('not-found', 'This was read from files, which know no persons.'),
+		may: async () => fail('not-found', 'Permissions cannot be checked because the input was read from files.', 'Run the command against the cluster, without --from.'),
+		whoAmI: async () => fail('not-found', 'The current user is unknown because the input was read from files.'),
 	};
 };

@@ -3,13 +3,13 @@ import type {Clock} from '../../ports/clock.ts';
 import {apiText} from './api-text.ts';
 import {createIdentifiers, newestVersion, serverSeconds} from './identifiers.ts';
 
-/** What a client sends when it writes a record: the rest is the server's. */
+/** The fields of a release record that the client sends. The API server sets the rest. */
 export type RecordWrite = {
 	readonly driver: Exclude<Driver, 'sql'>;
 	readonly namespace: string;
 	readonly name: string;
 	readonly labels: Readonly<Record<string, string>>;
-	/** Helm's own updates leave none. */
+	/** Helm sends no annotations, so its updates remove them. */
 	readonly annotations?: Readonly<Record<string, string>>;
 	/** The payload in base64, without a Secret's outer base64. */
 	readonly payload: string;
@@ -17,7 +17,7 @@ export type RecordWrite = {
 	readonly manager: string;
 };
 
-/** What must still be true of the object on the server; else the write is refused, as the API server does with 409. */
+/** A write fails with 409 Conflict unless the stored record still has these values. */
 export type Precondition = {readonly uid: string | null; readonly resourceVersion: string | null};
 
 export type Written = {readonly ok: true; readonly record: StoredRecord} | {readonly ok: false; readonly status: 404 | 409};
@@ -25,9 +25,12 @@ export type Written = {readonly ok: true; readonly record: StoredRecord} | {read
 export type Records = {
 	readonly all: () => readonly StoredRecord[];
 	readonly get: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>) => StoredRecord | null;
-	/** 409 when the name is taken. */
+	/** Fails with 409 if the name is taken. */
 	readonly create: (write: RecordWrite) => Written;
-	/** A whole-object update, as Helm's: annotations that others put there are lost. 404 when it is gone, 409 when the precondition does not hold. */
+	/**
+	 * Replaces the whole object as Helm does, dropping annotations added by others. Fails with 404 if the record is
+	 * missing, or 409 if the precondition is not met.
+	 */
 	readonly replace: (write: RecordWrite, precondition?: Precondition) => Written;
 	readonly remove: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>, precondition?: Precondition) => Written;
 };
@@ -41,7 +44,10 @@ const kindOf = (driver: RecordWrite['driver']): StoredObject['kind'] => driver =
 const holds = (object: StoredObject, precondition: Precondition | undefined): boolean => precondition === undefined
 	|| ((precondition.uid ?? object.uid) === object.uid && (precondition.resourceVersion ?? object.resourceVersion) === object.resourceVersion);
 
-/** The records of a cluster in memory, with the server's part of every object: uid, resourceVersion, creation time, managedFields. */
+/**
+ * In-memory storage for release records. Sets uid, resourceVersion, creation time and managedFields as the API server
+ * does.
+ */
 export const createRecords = (recorded: readonly StoredRecord[], clock: Clock): Records => {
 	const {uid, resourceVersion} = createIdentifiers('record', newestVersion(recorded.map(({object}) => object)));
 	const held = new Map<string, StoredRecord>();

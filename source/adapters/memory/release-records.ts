@@ -10,7 +10,7 @@ import type {Records, RecordWrite, Written} from './records.ts';
 
 export type ReleaseName = {readonly driver: RecordWrite['driver']; readonly namespace: string; readonly name: string};
 
-/** A record as Helm holds it in memory between two writes. */
+/** A decoded release together with the Secret or ConfigMap that stores it. */
 export type HeldRelease = {
 	readonly object: StoredObject;
 	readonly release: Release;
@@ -19,29 +19,32 @@ export type HeldRelease = {
 
 export type Changes = Parameters<typeof rewriteJson>[1];
 
-/** Decompressed bytes of a record in memory; the largest that can be stored stays far below. */
+/** Limits the decompressed size of a record. Real records are far smaller. */
 const limits = {maxBytes: 64 * 1024 * 1024};
 
 const systemLabels = new Set(['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt']);
 
-/** Helm 3's own struct has no such key, so it is gone from every record that Helm 3 writes (seen on 3.22.0 over a record of 4.3.1). */
+/**
+ * Helm 3's release struct has no `apply_method` field, so it drops the key from every record it writes (verified with
+ * 3.22.0 on a record written by 4.3.1).
+ */
 const withoutMethod = (json: string): string => {
 	const {apply_method: _, ...body} = JSON.parse(json) as Readonly<Record<string, JsonValue>>;
 	return toGoJson(body);
 };
 
-/** The labels that a person gave; Helm's six come and go with each write. */
+/** Returns the user-defined labels, without the system labels that Helm sets on each write. */
 export const customLabels = (object: StoredObject): Readonly<Record<string, string>> => Object.fromEntries(Object.entries(object.labels).filter(([label]) => !systemLabels.has(label)));
 
 /**
-The records of one release, read and written as Helm's storage drivers do.
-
-Reading asks for `name=X,owner=helm` and skips what cannot be decoded; writing is a whole-object update without a precondition, with the label status always taken from the body (`pkg/storage/driver/{secrets,cfgmaps}.go`).
-*/
+ * Reads and writes the records of one release like Helm's storage drivers (`pkg/storage/driver/{secrets,cfgmaps}.go`).
+ * Reads select `name=X,owner=helm` and skip undecodable records. Writes replace the whole object without a precondition
+ * and take the status label from the body.
+ */
 export const createReleaseRecords = (records: Records, clock: Clock, {driver, namespace, name}: ReleaseName, major: number): {
-	/** Whether any record answers to the name, decodable or not. */
+	/** Whether the release has any record, even an undecodable one. */
 	readonly exist: () => boolean;
-	/** Oldest first, by the body's version. */
+	/** Sorted by the revision in the record body, oldest first. */
 	readonly history: () => readonly HeldRelease[];
 	readonly create: (json: string, labels: Readonly<Record<string, string>>) => Written;
 	readonly update: (json: string, labels: Readonly<Record<string, string>>) => Written;
@@ -54,7 +57,7 @@ export const createReleaseRecords = (records: Records, clock: Clock, {driver, na
 		const json = major === 3 ? withoutMethod(text) : text;
 		const encoded = encodeRelease(json);
 		if (!encoded.ok) {
-			throw new RangeError(`A record of ${name} would have ${encoded.bytes} bytes, more than the API server takes`);
+			throw new RangeError(`A release record of ${name} would be ${encoded.bytes} bytes, which exceeds the API server's size limit`);
 		}
 
 		const {version, info} = JSON.parse(json) as {readonly version: number; readonly info: {readonly status: string}};
@@ -90,5 +93,5 @@ export const createReleaseRecords = (records: Records, clock: Clock, {driver, na
 	};
 };
 
-/** The body with other values in the places given; a value that it lacks is added. */
+/** Sets fields of a release's JSON by dotted path, adding any that are missing. */
 export const changed = (json: string, changes: Readonly<Record<string, JsonValue>>): string => rewriteJson(json, Object.entries(changes).map(([path, value]) => ({path: path.split('.'), value})));

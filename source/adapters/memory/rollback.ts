@@ -14,14 +14,14 @@ import {statusWrites} from './status-writes.ts';
 import {writeObjects} from './write-objects.ts';
 
 export type RollbackRequest = ReleaseName & {
-	/** 0 means the number below the last one, as for Helm. */
+	/** The target revision. As in Helm, 0 means the previous revision. */
 	readonly to: number;
 	/** 0 or less is unlimited. */
 	readonly historyMax: number;
 	readonly hooks: boolean;
 	readonly dryRun: boolean;
 	readonly description: string | null;
-	/** `--server-side`; null is `auto`, which takes the target's method. */
+	/** The value of `--server-side`. Null means `auto`, which uses the target revision's apply method. */
 	readonly serverSide: boolean | null;
 	readonly forceConflicts: boolean;
 };
@@ -31,15 +31,15 @@ export type RollbackWorld = {
 	readonly live: LiveObjects;
 	readonly kinds: readonly ServedKind[];
 	readonly clock: Clock;
-	/** Of the Helm that runs: Helm 3 knows no apply method and drops it, and `rollback_revision` came with 4.3. */
+	/** The simulated Helm version. Helm 3 drops the apply method, and `rollback_revision` was added in 4.3. */
 	readonly major: number;
 	readonly minor: number;
 };
 
-/** Null when it ended well; else the text that Helm prints behind `Error: `, or the signal that ended it. */
+/** Null on success. Otherwise the message that Helm prints after `Error: `, or the signal that terminated it. */
 export type RollbackEnd = {readonly error: string} | {readonly signal: 'SIGINT'} | null;
 
-/** Milliseconds that a step of a demo takes: long enough to be seen, short enough to wait for. */
+/** Delays that make each step of the demo visible. */
 const pace = {build: 900, apply: 700, wait: 1400};
 
 const written = statusWrites('rollback');
@@ -47,10 +47,10 @@ const written = statusWrites('rollback');
 const missingKind = (objects: readonly ManifestObject[], kinds: readonly ServedKind[]): ManifestObject | undefined => objects
 	.find(({apiVersion, kind}) => !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind));
 
-/** The text of both majors when a manifest names an API that is gone (seen on 3.22.0 and 4.3.1). */
+/** Helm's error for a manifest that uses a removed API (identical in 3.22.0 and 4.3.1). */
 const cannotBuild = (which: 'current release' | 'new release', {apiVersion, kind, name, document}: ManifestObject): string => `unable to build kubernetes objects from ${which} manifest: resource mapping not found for name: "${name}" namespace: "${document.namespace ?? ''}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
 
-/** The last and the target revision as Helm finds them, or the text with which it refuses. */
+/** Finds the latest and the target revision, or returns Helm's error message. */
 const prepare = (history: readonly HeldRelease[], exist: boolean, {name, to}: RollbackRequest): {readonly last: HeldRelease; readonly target: HeldRelease} | {readonly error: string} => {
 	if (to < 0) {
 		return {error: 'invalid release revision'};
@@ -66,19 +66,24 @@ const prepare = (history: readonly HeldRelease[], exist: boolean, {name, to}: Ro
 	return target === undefined ? {error: `release has no ${wanted} version`} : {last, target};
 };
 
-/** Helm 3 knows one method; Helm 4 takes the target's unless a flag says otherwise. */
+/** Helm 3 always applies client-side. Helm 4 uses the target revision's method unless `--server-side` overrides it. */
 const methodOf = ({serverSide}: RollbackRequest, {release: {applyMethod}}: HeldRelease, major: number): 'ssa' | 'csa' => major >= 4 && (serverSide ?? (applyMethod === 'ssa')) ? 'ssa' : 'csa';
 
-/** The last record after an apply that was refused: superseded, whatever it was (seen on 3.22.0 and 4.3.1). */
+/**
+ * After a rejected apply, Helm marks the previous revision superseded regardless of its status (verified with 3.22.0
+ * and 4.3.1).
+ */
 const supersededLast = ({release: {json, status}}: HeldRelease): string => isStatus(status) && status !== 'superseded'
 	? changed(json, {'info.status': written('last', status, 'superseded')})
 	: json;
 
 /**
-Rolls a release of a cluster in memory back as Helm 3.22 or 4.3 does, write for write (`pkg/action/rollback.go`).
-
-The new record comes first and is `pending-rollback`; it copies chart, values, manifest, hooks, notes, custom labels and apply method of the target. A manifest that cannot be built, and an interruption, leave it like that; an object that is refused makes it `failed` and the last one `superseded`. In the end every deployed record becomes `superseded`, then the new one `deployed`.
-*/
+ * Simulates `helm rollback` with the same sequence of writes as Helm 3.22 or 4.3 (`pkg/action/rollback.go`).
+ * Helm first creates a `pending-rollback` record with the target's chart, values, manifest, hooks, notes, custom labels
+ * and apply method. The record stays pending if a manifest cannot be built or Helm is interrupted. If a resource is
+ * rejected, it becomes `failed` and the previous revision `superseded`. On success, every deployed record becomes
+ * `superseded`, and then the new one `deployed`.
+ */
 export const rollBack = async (request: RollbackRequest, {records, live, kinds, clock, major, minor}: RollbackWorld, signal: AbortSignal): Promise<RollbackEnd> => {
 	const release = createReleaseRecords(records, clock, request, major);
 	const prepared = prepare(release.history(), release.exist(), request);

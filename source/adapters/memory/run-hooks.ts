@@ -2,7 +2,6 @@ import type {Hook, JsonValue} from '../../core/record/types.ts';
 import type {Clock} from '../../ports/clock.ts';
 import {changed} from './release-records.ts';
 
-/** Milliseconds that each hook of a demo takes. */
 const pace = 1100;
 
 type HookWorld = {
@@ -13,10 +12,10 @@ type HookWorld = {
 };
 
 /**
-Runs the hooks of an event in Helm's order, by weight and then by name, and gives the body as Helm then holds it.
-
-Before each hook the record is saved with that hook `Running`; that it succeeded stands in the body at once and in the record only at the next write (seen on 3.22.0 and 4.3.1). An interruption leaves the hook `Running`.
-*/
+ * Simulates the hooks of an event in Helm's order (by weight, then name) and returns the updated release JSON.
+ * Helm saves the record with the hook `Running` before each hook, but persists `Succeeded` only with the next write
+ * (verified with 3.22.0 and 4.3.1). An interruption leaves the hook `Running`.
+ */
 export const runHooks = async (event: string, body: string, world: HookWorld): Promise<string> => {
 	const ordered = world.hooks
 		.map((hook, index) => ({hook, index}))

@@ -1,6 +1,6 @@
 import type {Clock} from '../../ports/clock.ts';
 
-/** A clock that shows `start` (milliseconds since the epoch) now, and runs as fast as `base` from then on. */
+/** Creates a clock that starts at `start` (milliseconds since the epoch) and advances with `base`. */
 export const createRunningClock = (start: number, base: Clock): Clock => {
 	const offset = start - base.now();
 	return {

@@ -1,11 +1,14 @@
 import {transitions, type WrittenRecord} from '../../core/ledger/transitions.ts';
 import type {Status} from '../../core/ledger/types.ts';
 
-/** The status writes that Helm makes in an operation; one that the table does not have would be a mistake of ours. */
+/**
+ * Returns a function that checks a status change against Helm's known transitions. An unknown transition is a bug in
+ * the simulation, so it throws.
+ */
 export const statusWrites = (operation: 'rollback' | 'uninstall') => (record: WrittenRecord, from: Status, to: Status): Status => {
 	const isKnown = transitions.some(candidate => candidate.operation === operation && candidate.record === record && candidate.from === from && candidate.to === to);
 	if (!isKnown) {
-		throw new Error(`No ${operation} writes ${to} over ${from}`);
+		throw new Error(`Invalid status transition for ${operation}: ${from} to ${to}`);
 	}
 
 	return to;

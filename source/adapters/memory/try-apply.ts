@@ -5,10 +5,10 @@ import {applyConflicts, conflictMessage} from './apply/conflict-words.ts';
 import {refusalOf} from './apply/refusal.ts';
 import type {LiveObjects} from './live-objects.ts';
 
-/** Nothing of a dry run is kept, so its time is nobody's. */
+/** A dry run is never stored, so any timestamp will do. */
 const noTime = '1970-01-01T00:00:00Z';
 
-/** What a server-side apply would make of an object in memory. The object stays as it is. */
+/** Simulates a server-side apply without changing the stored resource. */
 export const tryApply = (kinds: readonly ServedKind[], live: LiveObjects, {object, force}: DryRunQuery): ApplyAnswer => {
 	const value = isApiObject(object) ? object : {};
 	const metadata = objectAt(value, 'metadata');

@@ -16,21 +16,20 @@ export type UninstallRequest = ReleaseName & {
 	readonly hooks: boolean;
 	readonly dryRun: boolean;
 	readonly description: string | null;
-	/** Milliseconds for which it waits until all is gone; null does not wait. */
+	/** How long to wait for the resources to be deleted, in milliseconds. Null means no wait. */
 	readonly wait: number | null;
 };
 
-/** The lines that Helm prints when it ended well; else the text behind `Error: `, with the lines before it, or the signal that ended it. */
+/** Helm's output and the message that it prints after `Error: ` (null on success), or the signal that terminated it. */
 export type UninstallEnd = {readonly lines: readonly string[]; readonly error: string | null} | {readonly signal: 'SIGINT'};
 
-/** Milliseconds that a step of a demo takes. */
 const pace = {before: 700, delete: 900};
 
 const written = statusWrites('uninstall');
 
 const failed = (error: string, lines: readonly string[] = []): UninstallEnd => ({lines, error});
 
-/** Whose an object is, as Helm 4.3 looks before it deletes it. */
+/** Since 4.3, Helm checks ownership metadata and skips resources that do not belong to the release. */
 const isForeign = (object: ManifestObject, {name, namespace}: UninstallRequest, {live, major, minor}: RollbackWorld): boolean => {
 	const value = live.get(object);
 	const {managedBy, release, namespace: where} = marksOf(value);
@@ -41,7 +40,10 @@ const toBuild = ({document}: ManifestObject): boolean => uninstallPolicy(documen
 
 type Deleted = {readonly lines: readonly string[]; readonly deleted: readonly ManifestObject[]};
 
-/** Deletes what the manifest lists, but for what it keeps and, from 4.3 on, what is another's; null where it cannot be built. */
+/**
+ * Deletes the manifest's resources, except those with a keep policy and, since Helm 4.3, those the release does not
+ * own. Returns null if the manifest cannot be built.
+ */
 const deleteAll = (manifest: string, request: UninstallRequest, world: RollbackWorld): Deleted | null => {
 	const {live, kinds, clock} = world;
 	const documents = splitManifest(manifest);
@@ -70,10 +72,11 @@ const deleteAll = (manifest: string, request: UninstallRequest, world: RollbackW
 };
 
 /**
-Uninstalls a release of a cluster in memory as Helm 3.22 or 4.3 does, write for write (`pkg/action/uninstall.go`).
-
-The last record becomes `uninstalling` before anything is deleted, and stays so when a manifest cannot be built or Helm is interrupted. Objects go whatever holds them; those with a finalizer stay, being deleted, and the records go all the same, also when a wait for them ran out (seen on 3.22.0 and 4.3.1).
-*/
+ * Simulates `helm uninstall` with the same sequence of writes as Helm 3.22 or 4.3 (`pkg/action/uninstall.go`).
+ * The latest record becomes `uninstalling` before anything is deleted, and keeps that status if the manifest cannot be
+ * built or Helm is interrupted. Resources with finalizers remain Terminating, but Helm still deletes the records, even
+ * if the wait times out (verified with 3.22.0 and 4.3.1).
+ */
 export const uninstallRelease = async (request: UninstallRequest, world: RollbackWorld, signal: AbortSignal): Promise<UninstallEnd> => {
 	const {records, live, clock, major} = world;
 	const {name, keepHistory} = request;

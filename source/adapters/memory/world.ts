@@ -26,25 +26,25 @@ export type MemoryWorld = {
 	readonly writer: LedgerWriter;
 	readonly objects: ObjectWriter;
 	readonly cluster: Cluster;
-	/** Null where the recording had no Helm. */
+	/** Null if the recording has no Helm version. */
 	readonly helm: HelmRunner | null;
 	readonly files: MemoryFileSystem;
-	/** The records as the API server holds them, for somebody else's writes in tests. */
+	/** Direct access to the release records, so that tests can simulate concurrent writes. */
 	readonly records: Records;
-	/** The live objects, likewise. */
+	/** Direct access to the live resources, so that tests can simulate concurrent writes. */
 	readonly live: LiveObjects;
 };
 
 export type MemoryOptions = {
-	/** Time passes as on this clock, from the scenario's server time on. */
+	/** Drives the simulated time, which starts at the scenario's server time. */
 	readonly clock: Clock;
-	/** The session's namespace; null means that of the scenario's context. */
+	/** The session's namespace. Null selects the namespace of the scenario's context. */
 	readonly namespace: string | null;
-	/** Where Helm keeps its records, as `HELM_DRIVER` says; null lets each release decide. */
+	/** The storage driver from `HELM_DRIVER`. If null, it is detected per release. */
 	readonly driver: Exclude<Driver, 'sql'> | null;
 };
 
-/** Objects that were recorded without uid and resourceVersion get them, since writes are held to both. */
+/** Generates any missing uid and resourceVersion, because writes use both as preconditions. */
 const identified = (objects: readonly ScenarioObject[]): readonly ScenarioObject[] => {
 	const {uid, resourceVersion} = createIdentifiers('recorded object', newestVersion(objects.map(({value}) => liveObjectOf(value) ?? {resourceVersion: null})));
 	return objects.map(object => {
@@ -56,13 +56,19 @@ const identified = (objects: readonly ScenarioObject[]): readonly ScenarioObject
 	});
 };
 
-/** Lets a recorded cluster live in memory: records and objects change by Helm's hand, time runs, nothing reaches a disk or a network. */
+/**
+ * Creates a writable in-memory cluster from a recording, with a simulated Helm and clock. It never touches the disk or
+ * the network.
+ */
 export const createMemoryWorld = (scenario: Scenario, options: MemoryOptions): MemoryWorld => {
 	const clock = createRunningClock(scenario.serverTime, options.clock);
 	const namespace = options.namespace ?? scenario.namespace;
 	const records = createRecords(scenario.records, clock);
 	const live = createLiveObjects(identified(scenario.objects), scenario.kinds, namespace, clock);
-	/** Helm looks where `HELM_DRIVER` says and nowhere else; a demo has both kinds, and no environment to set. */
+	/**
+	 * Real Helm uses only the driver in `HELM_DRIVER`. The demo mixes both drivers, so the default is the one that
+	 * stores the release.
+	 */
 	const driverOf = (where: string, name: string): Exclude<Driver, 'sql'> => {
 		const drivers = new Set(records.all().filter(({object}) => object.namespace === where && object.labels['name'] === name).map(({object}) => object.driver));
 		return options.driver ?? (drivers.has('configmap') && !drivers.has('secret') ? 'configmap' : 'secret');

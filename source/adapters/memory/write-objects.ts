@@ -11,7 +11,6 @@ import {refusalOf} from './apply/refusal.ts';
 import type {LiveObjects} from './live-objects.ts';
 import type {ReleaseName} from './release-records.ts';
 
-/** How Helm writes, and what it writes to. */
 export type WriteWorld = {
 	readonly live: LiveObjects;
 	readonly kinds: readonly ServedKind[];
@@ -27,10 +26,13 @@ type Sides = {readonly live: JsonValue; readonly previous: JsonValue; readonly d
 
 type Written = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly error: string};
 
-/** An object as Helm 4 names it in an error: `shop/api apps/v1, Kind=Deployment`. */
+/** Formats a resource as in Helm 4's errors: `shop/api apps/v1, Kind=Deployment`. */
 const named = ({namespace, name, apiVersion, kind}: ManifestObject): string => `${namespace ?? ''}/${name} ${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`;
 
-/** What a write leaves, or Helm's words for an object that the server refuses (`patchResourceServerSide` and `patchResourceClientSide` of 4.3.1; 3.22.0 says the same of a patch). */
+/**
+ * Returns the resource after the apply, or Helm's error if the API server rejects it. The messages come from
+ * `patchResourceServerSide` and `patchResourceClientSide` in 4.3.1; 3.22.0 has the same patch error.
+ */
 const written = (object: ManifestObject, {live, previous, desired}: Sides, {method, force, time}: WriteWorld): Written => {
 	if (method === 'csa') {
 		const value = patched({
@@ -60,10 +62,11 @@ const written = (object: ManifestObject, {live, previous, desired}: Sides, {meth
 };
 
 /**
-Writes a rollback's objects as Helm does: what the target lists is applied, then what only the revision before lists is deleted, unless its live annotation is exactly `keep`.
-
-A refused object does not stop the others, but nothing is deleted then (seen on both majors). Gives Helm's words for what was refused; null when all went well.
-*/
+ * Applies the target revision's resources, then deletes those that exist only in the previous revision, unless their
+ * live resource policy is exactly `keep`.
+ * If a resource is rejected, Helm 3 and 4 both apply the rest but delete nothing. Returns Helm's error message, or null
+ * on success.
+ */
 export const writeObjects = (before: readonly ManifestObject[], after: readonly ManifestObject[], world: WriteWorld): string | null => {
 	const {live, kinds, release} = world;
 	const wanted = ({document, apiVersion, kind}: ManifestObject): JsonValue => {

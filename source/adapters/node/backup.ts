@@ -12,10 +12,10 @@ import {
 	unwritable,
 } from './state-folder.ts';
 
-/** A name that stays inside of its folder, whatever a record's metadata says. */
+/** Prevents path traversal through names taken from record metadata. */
 const isPlainName = (name: string): boolean => name !== '' && name !== '.' && name !== '..' && !/[\0\/\\]/v.test(name);
 
-/** A file of a backup lies in its folder, or in the one for live objects in it. */
+/** A backup file must be directly in the backup directory or in its subdirectory for live resources. */
 const isPlainPath = (name: string): boolean => isPlainName(name.startsWith(objectFolder) ? name.slice(objectFolder.length) : name);
 
 const writeNew = async (file: string, content: string): Promise<void> => {
@@ -29,14 +29,14 @@ const writeNew = async (file: string, content: string): Promise<void> => {
 };
 
 /**
-Writes a new folder `backups/ID` (0700) with these files (0600), each byte for byte and flushed, and gives its path.
-
-It never overwrites: an id that exists already is a Problem, and so is a name that would leave the folder. What was written of a backup that failed is taken away again, so that a folder in `backups` is always a whole one. Problem `state-unwritable`.
-*/
+ * Writes the files (0600) to a new directory `backups/ID` (0700), syncs them to disk and returns the directory's path.
+ * Fails if the ID exists or a name would escape the directory. A failed backup is removed, so that no partial backup
+ * remains. Errors: `state-unwritable`.
+ */
 export const writeBackup = async (state: string, id: string, files: readonly BackupFile[]): Promise<Result<string>> => {
 	const odd = isPlainName(id) ? files.map(file => file.name).find(name => !isPlainPath(name)) : id;
 	if (odd !== undefined) {
-		return fail('state-unwritable', `Cannot write a backup under the name ${JSON.stringify(odd)}: it is no plain file name.`, 'Nothing was changed.');
+		return fail('state-unwritable', `Cannot write the backup: ${JSON.stringify(odd)} is not a valid file name.`, 'Nothing was changed.');
 	}
 
 	const parent = path.join(state, 'backups');
@@ -74,7 +74,7 @@ export const writeBackup = async (state: string, id: string, files: readonly Bac
 
 const isMissing = (error: unknown): boolean => fileErrorCode(error) === 'ENOENT';
 
-/** The ids of all backups, the newest first; none where the folder was never made. Problem `input-unreadable`. */
+/** Lists backup IDs, newest first. A missing directory counts as empty. Errors: `input-unreadable`. */
 export const listBackups = async (state: string): Promise<Result<readonly string[]>> => {
 	const folder = path.join(state, 'backups');
 	try {
@@ -85,7 +85,7 @@ export const listBackups = async (state: string): Promise<Result<readonly string
 	}
 };
 
-/** The files of one backup, byte for byte. Problems: `not-found`, `input-unreadable`. */
+/** Reads the files of a backup exactly as stored. Errors: `not-found`, `input-unreadable`. */
 export const readBackup = async (state: string, id: string): Promise<Result<readonly BackupFile[]>> => {
 	const folder = path.join(state, 'backups', id);
 	if (!isPlainName(id)) {

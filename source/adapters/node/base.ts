@@ -1,4 +1,4 @@
-/** What every session stands on, in one file: a start loads it as one piece. */
+/** Re-exports the adapters that every session needs, so that startup loads them as one chunk. */
 export {systemClock} from './clock.ts';
 export {defaultConfigFile} from './config-file.ts';
 export {createFileSystem} from './file-system.ts';

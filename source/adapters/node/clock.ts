@@ -1,6 +1,6 @@
 import type {Clock} from '../../ports/clock.ts';
 
-/** The machine's clock. `sleep` ends early, without an error, when its signal aborts. */
+/** `sleep` resolves early, without an error, when its signal aborts. */
 export const systemClock: Clock = {
 	now: () => Date.now(),
 	sleep: async (milliseconds, signal) => new Promise(resolve => {

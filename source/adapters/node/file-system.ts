@@ -6,7 +6,10 @@ import {readInput} from './read-input.ts';
 import {saveFile} from './save-file.ts';
 import {helmOutputFolder, stateFolder, unreadable, unwritable} from './state-folder.ts';
 
-/** The state folder on disk, named by the environment (`XDG_STATE_HOME`, `HOME`). Nothing is made before it is needed. */
+/**
+ * Stores the journal and backups in the state directory (from `XDG_STATE_HOME` or `HOME`), which is created on first
+ * write.
+ */
 export const createFileSystem = (environment: Readonly<Record<string, string | undefined>>): FileSystem => {
 	const state = stateFolder(environment);
 	return {

@@ -15,7 +15,7 @@ import {
 
 const newline = 0x0A;
 
-/** Whether a line before this one was cut off, by a crash or a full disk: then ours must not be glued to it. */
+/** Detects a last line truncated by a crash or a full disk, so that the next entry can start on a new line. */
 const endsMidLine = async (handle: FileHandle, size: number): Promise<boolean> => {
 	if (size === 0) {
 		return false;
@@ -25,7 +25,7 @@ const endsMidLine = async (handle: FileHandle, size: number): Promise<boolean> =
 	return bytesRead === 1 && buffer[0] !== newline;
 };
 
-/** The operating system's name of the person, null where it has none (a container with a bare user number). */
+/** Returns null if the UID has no user name, which is common in containers. */
 const personHere = (): string | null => {
 	try {
 		return os.userInfo().username;
@@ -35,10 +35,9 @@ const personHere = (): string | null => {
 };
 
 /**
-Appends one line to `journal.jsonl` (0600) and flushes it before it returns, since a line that a crash can lose is no journal.
-
-An entry without a person gets the operating system's user. Problem `state-unwritable`.
-*/
+ * Appends an entry to `journal.jsonl` (0600) and syncs it to disk so that it survives a crash.
+ * `person` defaults to the operating system user. Errors: `state-unwritable`.
+ */
 export const appendJournal = async (folder: string, entry: JournalEntry): Promise<Result<null>> => {
 	const made = await privateFolder(folder);
 	if (!made.ok) {
@@ -69,7 +68,7 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 	}
 };
 
-/** All entries, oldest first; none where nothing was ever written. Problem `input-unreadable`. */
+/** Reads all entries, oldest first. A missing journal counts as empty. Errors: `input-unreadable`. */
 export const readJournal = async (folder: string): Promise<Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>> => {
 	const file = path.join(folder, 'journal.jsonl');
 	try {

@@ -1,6 +1,6 @@
 import type {HelmRunner} from '../../ports/helm-runner.ts';
 
-/** Loads Helm's adapter when Helm is first needed: looking at releases does without it. */
+/** Loads the Helm runner on first use, because reading releases does not need it. */
 export const lazyHelm = (load: () => Promise<HelmRunner>): HelmRunner => {
 	let loaded: Promise<HelmRunner> | null = null;
 	const helm = async (): Promise<HelmRunner> => {

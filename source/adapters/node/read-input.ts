@@ -5,14 +5,14 @@ import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 const interrupted = (name: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${name} was interrupted.`);
 
-/** Bytes up to which a file is read at once. */
+/** Larger files are streamed. */
 const smallFile = 1024 * 1024;
 
-const tooLarge = (name: string, limit: number): ReturnType<typeof fail> => fail('input-unreadable', `${name} is larger than ${limit} bytes.`, 'Give only the objects that hold release records.');
+const tooLarge = (name: string, limit: number): ReturnType<typeof fail> => fail('input-unreadable', `${name} is larger than ${limit} bytes.`, 'Pass only the Secrets or ConfigMaps that contain release records.');
 
 const within = (bytes: Uint8Array, name: string, limit: number): Result<Uint8Array> => bytes.byteLength > limit ? tooLarge(name, limit) : ok(bytes);
 
-/** Collects chunks up to the limit; what is too large is given up at once, so that an endless input ends. */
+/** Stops as soon as the limit is exceeded, so that an endless stream cannot exhaust memory. */
 const collect = async (chunks: AsyncIterable<Uint8Array>, name: string, limit: number): Promise<Result<Uint8Array>> => {
 	const parts: Uint8Array[] = [];
 	let size = 0;
@@ -28,7 +28,9 @@ const collect = async (chunks: AsyncIterable<Uint8Array>, name: string, limit: n
 	return ok(Buffer.concat(parts));
 };
 
-/** Gives up waiting when the signal aborts: opening or reading a pipe that nobody writes to cannot be stopped otherwise. */
+/**
+ * Stops waiting when the signal aborts. Opening or reading a pipe without a writer cannot be canceled any other way.
+ */
 const unlessAborted = async (work: Promise<Result<Uint8Array>>, name: string, signal: AbortSignal): Promise<Result<Uint8Array>> => {
 	if (signal.aborted) {
 		return interrupted(name);
@@ -51,7 +53,7 @@ const readFile = async (path: string, limit: number, signal: AbortSignal): Promi
 	try {
 		const found = await stat(path);
 		if (found.isDirectory()) {
-			return fail('usage', `${path} is a folder; one file is read here.`, 'Open a folder with --from.');
+			return fail('usage', `${path} is a directory, but a file is required.`, 'Use --from to open a directory.');
 		}
 
 		const handle = await open(path, 'r');
@@ -59,7 +61,7 @@ const readFile = async (path: string, limit: number, signal: AbortSignal): Promi
 			return await collect(handle.createReadStream({signal}), path, limit);
 		}
 
-		// Many small files are read when a folder is opened; a stream for each would cost more than the reading.
+		// A directory can contain many small files, and creating a stream for each costs more than reading it.
 		try {
 			return within(await handle.readFile({signal}), path, limit);
 		} finally {
@@ -71,7 +73,7 @@ const readFile = async (path: string, limit: number, signal: AbortSignal): Promi
 		}
 
 		return fileErrorCode(error) === 'ENOENT'
-			? fail('not-found', `There is no file ${path}.`, 'Check the path; a dash (-) reads standard input.')
+			? fail('not-found', `File ${path} does not exist.`, 'Check the path; a dash (-) reads standard input.')
 			: fail('input-unreadable', `Cannot read ${path}: ${fileErrorWords(error)}.`);
 	}
 };
@@ -95,10 +97,10 @@ const readStandardInput = async (limit: number, signal: AbortSignal): Promise<Re
 };
 
 /**
-Reads a file, or standard input for `-`, up to `limit` bytes.
-
-Problems: `usage` for a folder, `not-found`, `input-unreadable` (rights, a disk error, larger than the limit), `interrupted`.
-*/
+ * Reads a file, or standard input for `-`, up to `limit` bytes.
+ * Errors: `usage` (a directory), `not-found`, `input-unreadable` (permissions, I/O error or over the limit),
+ * `interrupted`.
+ */
 export const readInput = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => path === '-'
 	? unlessAborted(readStandardInput(limit, signal), 'standard input', signal)
 	: unlessAborted(readFile(path, limit, signal), path, signal);

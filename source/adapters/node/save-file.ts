@@ -5,8 +5,8 @@ import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 const unsaved = (file: string, error: unknown): ReturnType<typeof fail> => fileErrorCode(error) === 'EEXIST'
-	? fail('usage', `${file} exists already, and is not overwritten.`, 'Name another file, or give --overwrite.')
-	: fail('usage', `Cannot write ${file}: ${fileErrorWords(error)}.`, 'Name another file.');
+	? fail('usage', `${file} already exists and was not overwritten.`, 'Choose another path, or pass --overwrite.')
+	: fail('usage', `Cannot write ${file}: ${fileErrorWords(error)}.`, 'Choose another path.');
 
 const writeNew = async (file: string, content: string): Promise<void> => {
 	const handle = await open(file, 'wx', 0o600);
@@ -21,7 +21,7 @@ const writeNew = async (file: string, content: string): Promise<void> => {
 	}
 };
 
-/** Writes beside the file and puts it in its place, so that a crash leaves the old one or the new one, and never one that others may read. */
+/** Writes a temporary file and renames it, so that a crash never leaves a partial or world-readable file. */
 const replace = async (file: string, content: string): Promise<void> => {
 	const aside = path.join(path.dirname(file), `.${path.basename(file)}.${randomBytes(6).toString('hex')}`);
 	await writeNew(aside, content);
@@ -38,20 +38,20 @@ const isFile = async (file: string): Promise<boolean> => {
 		const found = await lstat(file);
 		return found.isFile() || found.isSymbolicLink();
 	} catch {
-		return true; // Writing it says what is wrong
+		return true; // The write will report any error.
 	}
 };
 
 /**
-Writes a file that only its owner may read (0600), flushed, and gives its whole path.
-
-A file that is there is left as it is, unless `overwrite`: then it is replaced as a whole, a symbolic link itself and not what it leads to. Problem `usage` where it exists, is no file, or cannot be written.
-*/
+ * Writes a file with mode 0600, syncs it to disk and returns its absolute path.
+ * An existing file is replaced only with `overwrite`. A symbolic link is replaced, not followed. Errors: `usage` if the
+ * path exists, is not a regular file or cannot be written.
+ */
 export const saveFile = async (file: string, content: string, overwrite: boolean): Promise<Result<string>> => {
 	const target = path.resolve(file);
 	try {
 		if (overwrite && !await isFile(target)) {
-			return fail('usage', `${target} is no file that can be replaced.`, 'Name another file.');
+			return fail('usage', `Cannot overwrite ${target}: it is not a regular file.`, 'Choose another path.');
 		}
 
 		await (overwrite ? replace(target, content) : writeNew(target, content));

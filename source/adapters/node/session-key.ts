@@ -1,4 +1,4 @@
 import {randomBytes} from 'node:crypto';
 
-/** A new random key for a session's fingerprints: 32 bytes, so that no fingerprint can be tried out against a list of likely secrets. */
+/** Generates the key for a session's secret fingerprints. A random key prevents dictionary attacks on them. */
 export const newSessionKey = (): Uint8Array => randomBytes(32);

@@ -10,14 +10,15 @@ import type {LedgerStore} from '../../ports/ledger-store.ts';
 import type {LedgerWriter} from '../../ports/ledger-writer.ts';
 import type {ObjectWriter} from '../../ports/object-writer.ts';
 
-/** Adds one line to a trace: what was asked, and what the answer was. */
+/** Appends a request and its result to the trace file. */
 export type Trace = (asked: string, answered: string) => void;
 
 /**
-Opens a file (0600, an older one is replaced) that gets one JSON object a line: `time`, `asked`, `answered`.
-
-`redact` takes secrets out of both. A line that cannot be written is lost in silence: a trace must not stop the work that it follows. Problem `input-unreadable` when the file cannot be made.
-*/
+ * Creates or replaces a trace file (0600) in JSON Lines format, with the keys `time`, `asked` (the request) and
+ * `answered` (the result).
+ * Both texts are redacted. Write errors are ignored so that tracing cannot break the command. Errors: `usage` if the
+ * file cannot be created.
+ */
 export const openTrace = async (file: string, clock: Clock, redact: (text: string) => string): Promise<Result<Trace>> => {
 	try {
 		const handle = await open(file, 'w', 0o600);
@@ -31,20 +32,19 @@ export const openTrace = async (file: string, clock: Clock, redact: (text: strin
 			stream.write(`${JSON.stringify(line)}\n`);
 		});
 	} catch (error) {
-		return fail('usage', `Cannot write the trace to ${file}: ${fileErrorWords(error)}.`, 'Name another file with --trace.');
+		return fail('usage', `Cannot write the trace to ${file}: ${fileErrorWords(error)}.`, 'Pass another path to --trace.');
 	}
 };
 
-/** What a trace says of an answer: a problem with its code, else what `good` makes of the value. */
 export const outcome = <T>(result: Result<T>, good: (value: T) => string): string => result.ok ? good(result.value) : `${result.problem.code}: ${result.problem.message}`;
 
-/** The same store, with each question and its answer in the trace; never a payload. */
+/** Traces every read of release records and its result. Payloads are never traced. */
 export const traceStore = (store: LedgerStore, trace: Trace): LedgerStore => ({
 	async * list(scope, signal) {
 		const result = yield * store.list(scope, signal);
 		trace(
 			`list records of ${scope.name ?? 'all releases'} in ${scope.namespace ?? 'all namespaces'}`,
-			outcome(result, ({objects, narrowedTo, unread}) => `${objects.length} records${narrowedTo === null ? '' : `, only of namespace ${narrowedTo}`}${unread.length === 0 ? '' : `, ${unread.length} places unread: ${unread.map(({message}) => message).join(' ')}`}`),
+			outcome(result, ({objects, narrowedTo, unread}) => `${objects.length} records${narrowedTo === null ? '' : `, limited to namespace ${narrowedTo}`}${unread.length === 0 ? '' : `, ${unread.length} read errors: ${unread.map(({message}) => message).join(' ')}`}`),
 		);
 		return result;
 	},
@@ -55,7 +55,7 @@ export const traceStore = (store: LedgerStore, trace: Trace): LedgerStore => ({
 	},
 });
 
-/** The same writer, with each write and its end in the trace; never a payload. */
+/** Traces every write to a release record and its result. Payloads are never traced. */
 export const traceWriter = (writer: LedgerWriter, trace: Trace): LedgerWriter => {
 	const traced = async <T>(verb: string, {kind, name, namespace}: StoredObject, result: Result<T>): Promise<Result<T>> => {
 		trace(`${verb} ${kind} ${name} in ${namespace ?? 'no namespace'}`, outcome(result, () => 'done'));
@@ -69,7 +69,7 @@ export const traceWriter = (writer: LedgerWriter, trace: Trace): LedgerWriter =>
 	};
 };
 
-/** The same writer of live objects, with each write and its end in the trace; the paths that were written, never a value. */
+/** Traces every write to a live resource and its result. Field paths are traced, but values are not. */
 export const traceObjects = (objects: ObjectWriter, trace: Trace): ObjectWriter => ({
 	async patch(live, content) {
 		const result = await objects.patch(live, content);
@@ -83,7 +83,7 @@ export const traceObjects = (objects: ObjectWriter, trace: Trace): ObjectWriter 
 	},
 });
 
-/** The same runner, with each run and its end in the trace; never what Helm printed. */
+/** Traces every Helm run and its exit status. Helm's output is never traced. */
 export const traceHelm = (helm: HelmRunner, trace: Trace): HelmRunner => ({
 	async find(signal) {
 		const result = await helm.find(signal);
@@ -93,7 +93,7 @@ export const traceHelm = (helm: HelmRunner, trace: Trace): HelmRunner => ({
 	running: async () => helm.running(),
 	async * run(arguments_, signal) {
 		const result = yield * helm.run(arguments_, signal);
-		trace(`run helm ${arguments_.join(' ')}`, outcome(result, ({exitCode, signal: by}) => by === null ? `exit code ${exitCode}` : `ended by ${by}`));
+		trace(`run helm ${arguments_.join(' ')}`, outcome(result, ({exitCode, signal: by}) => by === null ? `exit code ${exitCode}` : `terminated by ${by}`));
 		return result;
 	},
 });

@@ -2,10 +2,10 @@ import os from 'node:os';
 import path from 'node:path';
 
 /**
-Our folder of one kind by the XDG base directory specification: `$VARIABLE/helm-triage`, else the one below the home folder.
-
-A relative value is ignored, as the specification demands: what is kept must not depend on the folder that the tool was started in.
-*/
+ * Returns `$VARIABLE/helm-triage`, or the fallback under the home directory.
+ * Relative values are ignored, as the XDG Base Directory Specification requires, so the result never depends on the
+ * working directory.
+ */
 export const xdgFolder = (environment: Readonly<Record<string, string | undefined>>, variable: string, ...below: readonly string[]): string => {
 	const chosen = environment[variable];
 	const home = environment['HOME'];
