@@ -14,7 +14,7 @@ import type {NamedRelease} from './parse/release-name.ts';
 import {sessionOptions} from './parse/session-options.ts';
 import {flagsOf} from './usage.ts';
 
-/** What only `cli/main` may reach: how worlds are made, and the other face. */
+/** Injected by the entry point, so that commands import neither the adapters nor the terminal UI. */
 export type Worlds = {
 	readonly compose: (options: SessionOptions) => Promise<Result<Session>>;
 	readonly composeLocal: (options: SessionOptions) => Promise<LocalSession>;
@@ -22,14 +22,14 @@ export type Worlds = {
 	readonly startInterface: (session: Session, options: SessionOptions & {readonly release?: NamedRelease}) => Promise<ExitCode>;
 };
 
-/** What one run of the command line has. */
+/** The dependencies of one CLI invocation. */
 export type Run = {
 	readonly host: Host;
 	readonly worlds: Worlds;
 	readonly output: Output;
 };
 
-/** Calls a command with the rest of its line, and stops it when it is interrupted. */
+/** Parses a command's arguments and runs it, aborting it on an interrupt. */
 export const call = async (command: Command, tokens: readonly string[], {host, worlds, output}: Run): Promise<ExitCode> => {
 	const parsed = parseFlags(tokens, flagsOf(command), `\`helm-triage help ${command.name}\` lists its flags.`);
 
@@ -58,7 +58,7 @@ export const call = async (command: Command, tokens: readonly string[], {host, w
 
 	try {
 		const code = await command.run(context(command, {words, flags, format, options: options.value}, {host, worlds, output: writer}, stopper.signal));
-		// A reader that went away, as `head` does, has all that it wanted.
+		// A closed pipe, as with `| head`, is not an error.
 		return stopped === 'closed' ? 0 : code;
 	} finally {
 		release();

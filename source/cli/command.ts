@@ -14,43 +14,49 @@ export type Flag = BaseFlag & {
 	readonly aliases?: readonly string[];
 };
 
-/** What a command gets: its words and flags, a world to open when it needs one, and the one way out for text. */
+/** A command's parsed arguments, session factories and output writer. */
 export type Context = {
-	/** The words after the command's name. */
+	/** The positional arguments after the command name. */
 	readonly words: readonly string[];
 	readonly flags: FlagValues;
 	/** One of the command's `outputs`. */
 	readonly format: string;
 	readonly options: SessionOptions;
-	/** Makes the session of the world that the flags name; the writer redacts with its redactor from then on. */
+	/** Opens a session on the backend that the flags select. All later output uses that session's redactor. */
 	readonly open: () => Promise<Result<Session>>;
-	/** Files and redactor alone, without a world: what `decode` needs. */
+	/** Opens a session with only file access and a redactor, for commands that need no cluster. */
 	readonly openLocal: () => Promise<LocalSession>;
-	/** The config file alone, without a world: what `runbook` needs. */
+	/** Loads only the config file, without connecting to a cluster. */
 	readonly openConfig: () => Promise<Result<Config>>;
 	readonly output: Output;
-	/** Whether somebody can be asked: input and standard error are terminals. */
+	/** Whether the user can be prompted, which requires stdin and stderr to be terminals. */
 	readonly canAsk: boolean;
-	/** Asks on the terminal and gives the line that was typed; null without a terminal, when the input ended, or when `until` (else the command's own signal) aborts. */
+	/**
+	 * Prompts for a line of input. Returns null without a terminal, at end of input, or when `abortSignal` (by default
+	 * the command's signal) aborts.
+	 */
 	readonly ask: (question: Shown, until?: AbortSignal) => Promise<string | null>;
-	/** Aborts on Ctrl-C, and when the reader of our output has gone. */
+	/** Aborts on Ctrl-C or when the output pipe is closed. */
 	readonly signal: AbortSignal;
 };
 
-/** One command of `helm-triage`. Its own file, loaded only when it is called. */
+/** A `helm-triage` subcommand. */
 export type Command = {
 	readonly name: string;
-	/** One line, without a full stop: what question it answers. */
+	/** A one-line description without a final period. */
 	readonly summary: string;
-	/** How it is called, without `helm-triage`: `history NAME`. */
+	/** Usage lines without the `helm-triage` prefix, such as `history NAME`. */
 	readonly usage: readonly string[];
 	/** Complete command lines, without `helm-triage`, shown at the top of its help. */
 	readonly examples?: readonly string[];
-	/** Paragraphs for its help, each one line. */
+	/** Help paragraphs, not yet wrapped. */
 	readonly notes: readonly string[];
-	/** Its own flags; those that every command has come on top. */
+	/** Command-specific flags. Global flags are added automatically. */
 	readonly flags: readonly Flag[];
-	/** What `-o` takes; the first is the default. With `json` but no `yaml`, `-o yaml` runs the command as `json` and prints the result as YAML. */
+	/**
+	 * The formats that `-o` accepts; the first is the default. With `json` but no `yaml`, `-o yaml` runs the command as
+	 * `json` and prints the result as YAML.
+	 */
 	readonly outputs: readonly [string, ...string[]];
 	readonly run: (context: Context) => Promise<ExitCode>;
 };

@@ -16,7 +16,10 @@ export const actionCommands = (): Registry => ({
 	},
 });
 
-/** The commands in the order of the help text. The small ones that people run most are here from the start; each other loads its own file, so that none pays for another. */
+/**
+ * The commands in help order. Small, frequently used ones are imported eagerly; the rest load on demand to keep startup
+ * fast.
+ */
 export const commands: Registry = {
 	async list() {
 		return list;

@@ -31,8 +31,8 @@ type Listing = {
 
 /** Read-only listings for the commands that can be called without selecting a plan. */
 const listings: Readonly<Record<string, Listing>> = {
-	unlock: {show: showWays, missing: '--to', hint: `Name the way out: --to ${unlockStrategies.join(', ')}.`},
-	repair: {show: showRepairs, missing: '--fix', hint: 'helm-triage repair NAME lists what can be repaired, and how.'},
+	unlock: {show: showWays, missing: '--to', hint: `Choose a strategy: --to ${unlockStrategies.join(', ')}.`},
+	repair: {show: showRepairs, missing: '--fix', hint: '`helm-triage repair NAME` lists the available repairs.'},
 	undo: {show: showBackups, missing: 'a backup', hint: '`helm-triage undo` lists the backups.'},
 };
 

@@ -32,10 +32,10 @@ export const decode: Command = {
 		'Exits 0 if every record decodes, 8 if one is damaged, 4 if there is none, 2 if the input cannot be read.',
 	],
 	flags: [
-		yes('all', 'with values: include the chart\'s defaults'),
-		yes('reveal', 'with PART: print secrets as stored; recorded in the journal'),
-		yes('redacted', 'with PART: allow redacted output to a file or pipe'),
-		valued('extract DIR', 'text', 'write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal'),
+		yes('all', 'With values: include the chart\'s defaults'),
+		yes('reveal', 'With PART: print secrets as stored; recorded in the journal'),
+		yes('redacted', 'With PART: allow redacted output to a file or pipe'),
+		valued('extract DIR', 'text', 'Write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal'),
 	],
 	outputs: ['table', 'json'],
 	async run(context) {

@@ -16,7 +16,6 @@ import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {diffJson} from './diff/json.ts';
 import {diffText} from './diff/text.ts';
 
-/** `diff`: what changed between two stored revisions. Exits 3 when anything differs. */
 export const diff: Command = {
 	name: 'diff',
 	summary: 'Compare the values and manifests of two revisions',
@@ -35,7 +34,7 @@ export const diff: Command = {
 	},
 };
 
-/** Milliseconds after which a comparison ends in a summary, once for the fields and once for the lines of long texts. */
+/** After this time, the diff falls back to a summary. The field comparison and the line diff are timed separately. */
 const limit = 2000;
 
 const readLine = (context: Context): Result<CompareQuery> => {
@@ -59,7 +58,7 @@ const readLine = (context: Context): Result<CompareQuery> => {
 
 	const [before = null, after = null] = numbers;
 	return numbers.length > 2
-		? fail('usage', 'diff compares two revisions, and three are named.', 'Leave one of them out.')
+		? fail('usage', 'diff compares two revisions, but three were given.', 'Remove one of them.')
 		: ok({
 			namespace, name, before, after, all: flags.yes('all'), limit,
 		});
@@ -89,7 +88,7 @@ const diffOf = async (query: CompareQuery, {output, open, format, signal}: Conte
 	return anyDifference(result.value) ? 3 : 0;
 };
 
-/** Prints what differs; the problem where an interrupt came before it was told. */
+/** Returns an error instead of printing if the comparison was interrupted. */
 const print = async (value: RevisionDiff, redactor: Redactor, {output, format, signal}: Pick<Context, 'output' | 'format' | 'signal'>): Promise<Problem | null> => {
 	if (format === 'json') {
 		output.json(diffJson(value, {output, redactor}));

@@ -8,7 +8,6 @@ import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {driftJson} from './drift/json.ts';
 import {driftText} from './drift/text.ts';
 
-/** `drift`: how what runs differs from what Helm stored. Exits 3 when anything differs. */
 export const drift: Command = {
 	name: 'drift',
 	summary: 'Compare the stored manifest with live resources',

@@ -6,7 +6,6 @@ import {expectWords} from '../parse/words.ts';
 import {explainJson} from './explain/json.ts';
 import {explainText} from './explain/text.ts';
 
-/** `explain`: what a log says about Helm releases. Needs no cluster. Exits 3 with a finding, 0 without. */
 export const explain: Command = {
 	name: 'explain',
 	summary: 'Explain the Helm errors in a log',
@@ -40,7 +39,7 @@ const explainOne = async (path: string, {output, openLocal, format, signal}: Con
 	}
 
 	if (!isWhole) {
-		output.remark(shown`The log tells of so many different faults that the rest of it was not looked at.`);
+		output.remark(shown`The log contains too many distinct errors, so the rest of it was not analyzed.`);
 	}
 
 	return findings.length === 0 ? 0 : 3;

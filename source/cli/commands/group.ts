@@ -17,24 +17,23 @@ import {planFlags} from './plan/flags.ts';
 import {offerAs, printAs, type Offering} from './plan/offer.ts';
 import {openToAct} from './plan/open-to-act.ts';
 
-/** What is said of several releases otherwise than of one. */
+/** These extend or override the flags of a single-release action. */
 const ownFlags: readonly Flag[] = [
-	yes('with-dependents', 'take in the releases that need one of them by the config file\'s dependencies'),
-	valued('confirm WORDS', 'text', 'confirm with what the plan says is to be typed, as \'3 releases in shop\'; needs --digest'),
-	valued('acknowledge NAME:CODE', 'list', 'accept one reason against one release; may be given more than once'),
+	yes('with-dependents', 'Include dependent releases, according to dependencies in the config file'),
+	valued('confirm PHRASE', 'text', 'Confirm with the phrase from the plan, such as \'3 releases in shop\'; requires --digest'),
+	valued('acknowledge NAME:CODE', 'list', 'Override one blocker for one release (repeatable)'),
 ];
 
-/** `group`: rolls several releases back, or uninstalls them, as one decision in the order of their dependencies. */
 export const groupCommand = (): Command => ({
 	name: 'group',
 	summary: 'Roll back or uninstall releases in dependency order',
 	usage: listGroupActions().map(({name, target}) => `group ${name} NAME${target === 'revision' ? '[@REVISION]' : ''}…`),
 	examples: ['group rollback shop/api shop/web@4 --dry-run'],
 	notes: [
-		'The config file\'s `dependencies` say which release needs which. A rollback begins with what others need, an uninstall with what needs others; without them the order is the one on the command line. Each release is rehearsed as `rollback` and `uninstall` do it, and one that stops, stops all of them. Nothing is run before how many releases there are, and where, is typed as the plan says it: `3 releases in shop`.',
-		'One after the other is run, each with its own backup, journal and check. One that fails, or that moved since it was shown, blocks those that come after it; the others are gone on with.',
-		'Ctrl-C asks whether to stop after the release that is being done, never within it. The same command again goes on with what is left: the revisions that were chosen the first time stand, and what is done is skipped.',
-		'In a script: `--dry-run -o json` gives the plan with its digest and what confirms it, `--confirm \'3 releases in shop\' --digest DIGEST` runs it. Without a terminal an interrupt stops the group after the release that is being done.',
+		'The order comes from `dependencies` in the config file, or else from the command line. A rollback starts with dependencies, an uninstall with dependents. Each release gets the same preflight checks as `rollback` or `uninstall`, and one blocked release blocks the group. To confirm, type the phrase shown in the plan, such as `3 releases in shop`.',
+		'Releases run one at a time, each with its own backup, journal entries and verification. If a release fails or has changed since planning, the releases that must follow it are blocked; the others continue.',
+		'Ctrl-C asks whether to stop after the current release, which is never left half done. Run the same command again to resume: it keeps the original target revisions and skips completed releases.',
+		'In a script, get the digest and confirmation phrase with `--dry-run -o json`, then pass `--confirm \'3 releases in shop\' --digest DIGEST`. Without a terminal, an interrupt stops the group after the current release.',
 	],
 	flags: [
 		...ownFlags,
@@ -50,7 +49,7 @@ export const groupCommand = (): Command => ({
 
 const ofGroup: Offering<GroupPlan> = {text: groupText, json: groupJson, isEmpty: plan => leftIn(plan).length === 0, whyNot: whyNotGroup, ask: askForGroup};
 
-const act = async ({confirmation, dryRun, acknowledge, ...input}: AskedGroup, context: Context): Promise<ExitCode> => openToAct(context, {dryRun, confirmation}, 'WORDS', async session => {
+const act = async ({confirmation, dryRun, acknowledge, ...input}: AskedGroup, context: Context): Promise<ExitCode> => openToAct(context, {dryRun, confirmation}, 'PHRASE', async session => {
 	const accepted = acknowledge.map(({namespace, name, code}) => ({release: `${namespace ?? session.place.namespace}/${name}`, code}));
 	const plan = await offerAs(ofGroup, context, session, {confirmation, dryRun, rehearsal: rehearseGroup(session, {...input, acknowledge: accepted}, context.signal)});
 	return typeof plan === 'number' ? plan : run(context, session, plan);

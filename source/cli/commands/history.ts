@@ -16,7 +16,7 @@ import {historyJson} from './history/json.ts';
 import {journalJson, journalText, paragraphs} from './history/journal.ts';
 import {historyText} from './history/text.ts';
 
-/** `history`: every revision of a release, what Helm believes about it, and what cannot be so. Exits 0 whenever it could read. */
+/** Exits 0 whenever the history can be read, even if the release is unhealthy. */
 export const history: Command = {
 	name: 'history',
 	summary: 'Show the revisions, lock and inconsistencies of a release',
@@ -89,6 +89,6 @@ const print = async ({read, lock, entries}: Told, {today, format, output}: {read
 	}
 
 	if (!read.complete) {
-		output.remark(words('Not every record of this release could be read; what is shown of the others is what their labels say.'));
+		output.remark(words('Some release records could not be read. Their details come from labels only.'));
 	}
 };

@@ -11,7 +11,7 @@ import {listTable} from './list/table.ts';
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
 
-/** `list`: worst first. Exits 0 whenever it could read, whatever it found. */
+/** Exits 0 whenever the releases can be listed, even if some are unhealthy. */
 export const list: Command = {
 	name: 'list',
 	summary: 'List releases, most urgent first (alias: ls)',
@@ -73,10 +73,10 @@ const listAll = async ({output, open, format, flags, signal}: Context): Promise<
 	return 0;
 };
 
-/** What was not looked at is said beside the data, so that nothing missing looks like nothing there. */
+/** Reports what could not be read, so that a partial list is not mistaken for a complete one. */
 const remarks = ({narrowedTo, unread}: LedgerListing, count: number, namespace: string | null, output: Output): void => {
 	if (narrowedTo !== null) {
-		output.remark(shown`You may not list records in all namespaces; this is namespace ${output.name(narrowedTo)} alone.`);
+		output.remark(shown`No permission to list release records in all namespaces; showing only namespace ${output.name(narrowedTo)}.`);
 	}
 
 	for (const problem of unread) {
@@ -84,6 +84,6 @@ const remarks = ({narrowedTo, unread}: LedgerListing, count: number, namespace: 
 	}
 
 	if (count === 0) {
-		output.remark(namespace === null ? shown`There are no releases.` : shown`There are no releases in namespace ${output.name(namespace)}.`);
+		output.remark(namespace === null ? shown`No releases found.` : shown`No releases found in namespace ${output.name(namespace)}.`);
 	}
 };

@@ -6,15 +6,15 @@ import {releaseNamed} from '../parse/release-named.ts';
 import {reportJson} from './report/json.ts';
 import {reportMarkdown} from './report/markdown.ts';
 
-/** `report`: what was seen, decided and done about a release, and what is left to do. Exits 0 whenever it could read. */
+/** Exits 0 whenever the release can be read, even if it is unhealthy. */
 export const report: Command = {
 	name: 'report',
 	summary: 'Write an incident report for a release',
 	examples: ['report payments/api > incident.md'],
 	usage: ['report NAME', 'report NAMESPACE/NAME'],
 	notes: [
-		'Markdown, or JSON with -o json. Times are UTC; secrets are hidden as everywhere.',
-		'It joins the verdict on the release as it is now with this machine\'s journal of what was done by helm-triage, and the backups of that: each keeps what was seen before it.',
+		'Prints Markdown, or JSON with -o json. Times are in UTC and secrets are redacted.',
+		'Combines the current diagnosis with the actions in this machine\'s journal. The findings from before each action come from its backup.',
 	],
 	flags: [],
 	outputs: ['text', 'json'],

@@ -12,7 +12,6 @@ import {cell, table} from '../output/table.ts';
 import {suggest} from '../../core/text/suggest.ts';
 import {expectWords} from '../parse/words.ts';
 
-/** `runbook`: the situations that `triage` knows, or one of them. Needs no cluster. */
 export const runbook: Command = {
 	name: 'runbook',
 	summary: 'List known problems, or read the runbook page for one',
@@ -52,10 +51,10 @@ const printRows = async ({output, format}: Context, notes: TeamNotes): Promise<E
 	}
 
 	const head = [
-		{title: words('ROW'), align: 'left', least: null},
+		{title: words('RULE'), align: 'left', least: null},
 		{title: words('SEVERITY'), align: 'left', least: null},
 		{title: words('TITLE'), align: 'left', least: 20},
-		...notes.size === 0 ? [] : [{title: words('YOUR TEAM'), align: 'left', least: null}] as const,
+		...notes.size === 0 ? [] : [{title: words('TEAM NOTES'), align: 'left', least: null}] as const,
 	] as const;
 	output.print(await table(head, rows.map(({id, severity, title}) => [
 		cell(output.name(id), 'strong'),
@@ -75,7 +74,7 @@ const printRow = (id: string, {output, format}: Context, notes: TeamNotes): Exit
 
 	if (row === undefined) {
 		const meant = suggest(id, rows.map(candidate => candidate.id));
-		return output.problem(fail('not-found', `The runbook has no row "${id}".`, meant === null ? '`helm-triage runbook` lists them.' : `Did you mean ${meant}?`).problem);
+		return output.problem(fail('not-found', `The runbook has no rule "${id}".`, meant === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${meant}?`).problem);
 	}
 
 	const note = notes.get(id) ?? null;
@@ -107,9 +106,9 @@ const page = ({id, title, severity, words: said}: Row, note: TeamNote | null, ou
 		...note === null ? [] : [teamText(note, output, output.columns ?? 80)],
 		section(words('Meaning'), said.meaning),
 		section(words('Impact'), said.impact),
-		section(words('Look for'), said.evidence),
-		section(words('Safe'), said.safe),
-		section(words('Dangerous'), said.dangerous),
+		section(words('Diagnosis'), said.evidence),
+		section(words('Mitigation'), said.safe),
+		section(words('Avoid'), said.dangerous),
 		section(words('Sources'), said.sources.join('\n')),
 	], words('\n\n'));
 };

@@ -11,7 +11,7 @@ import {parsePart} from './show/parse-part.ts';
 import {recover} from './show/recover.ts';
 import {printPart} from './show/print-part.ts';
 
-/** `show`: one part of one record. Exits 8 where the record has a fault. */
+/** Exits 8 if the release record is corrupt. */
 export const show: Command = {
 	name: 'show',
 	summary: 'Print the values, manifest or another part of a revision',
@@ -63,7 +63,7 @@ const runShow = async (command: Command, context: Context): Promise<ExitCode> =>
 	return file === null ? showOne(asked.value, context) : recover(asked.value.release, file, {...context, format: format === 'yaml' ? 'json' : format});
 };
 
-/** Everything that can be refused before anything is read. */
+/** Validates the arguments before anything is read. */
 const readLine = (command: Command, context: Context): Result<Asked> => {
 	const {words, flags} = context;
 	const named = expectWords(words, 2, 2, command);
@@ -87,23 +87,23 @@ const readLine = (command: Command, context: Context): Result<Asked> => {
 	return release.ok ? ok({release: release.value, part, reveal: flags.yes('reveal'), all: flags.yes('all')}) : release;
 };
 
-/** What `--recover` goes with: the user's values, and nothing that asks for another form of them. */
+/** `--recover` applies only to user-supplied values, and excludes flags that change how they are printed. */
 const checkRecover = (part: Part, flags: Context['flags']): Result<null> => {
 	const file = flags.text('recover');
 
 	if (file === null) {
-		return flags.yes('overwrite') ? fail('usage', '--overwrite belongs to --recover, which names the file.', null) : ok(null);
+		return flags.yes('overwrite') ? fail('usage', '--overwrite requires --recover FILE.', null) : ok(null);
 	}
 
 	const other = ['all', 'reveal', 'redacted'].find(name => flags.yes(name));
 
 	if (part !== 'values' || other !== undefined) {
 		return part === 'values'
-			? fail('usage', `--recover writes the user's values as they are stored; --${other!} has no place beside it.`, 'Leave one of them out.')
-			: fail('usage', `--recover belongs to values, not to ${part}.`, null);
+			? fail('usage', `--recover writes the user-supplied values as stored, so it cannot be combined with --${other!}.`, 'Remove one of the flags.')
+			: fail('usage', `--recover applies only to values, not to ${part}.`, null);
 	}
 
-	return file === '-' ? fail('usage', '--recover writes into a file, not to standard output.', 'Name a file; `--reveal` prints to standard output.') : ok(null);
+	return file === '-' ? fail('usage', '--recover cannot write to standard output.', 'Pass a file name, or use --reveal to print the values.') : ok(null);
 };
 
 export const showOne = async ({release, part, reveal, all}: Asked, context: Context): Promise<ExitCode> => {
@@ -133,5 +133,5 @@ export const showOne = async ({release, part, reveal, all}: Asked, context: Cont
 	return fault === null ? 0 : output.problem(fail('record-fault', fault.message, fault.hint).problem);
 };
 
-/** What was revealed is in the journal before it is on screen. */
+/** Must be called before printing, so that secrets are never revealed without a journal entry. */
 const note = async (session: Session, {release, part}: Parameters<typeof journalReveal>[1], {options}: Context): Promise<Result<null>> => journalReveal(session, {release, part}, options.environment);

@@ -6,7 +6,7 @@ import type {ShownJson} from '../../output/shown-json.ts';
 import {statusWord} from '../../output/status.ts';
 import {utcTime} from '../../output/time.ts';
 
-/** The documented shape of `decode -o json`; what is unknown is null, no key is ever missing. */
+/** The documented format of `decode -o json`. Every key is always present; unknown values are null. */
 export const decodeJson = (records: readonly DecodedRecord[], others: number, output: Output): ShownJson => ({
 	records: records.map(record => recordJson(record, output)),
 	others,
@@ -43,7 +43,7 @@ const releaseJson = (release: Release, output: Output): ShownJson => ({
 	},
 });
 
-/** A Helm 2 record gives what its labels say; its body is not read. */
+/** Only the labels of a Helm 2 record are read, not its body. */
 const helm2Json = (facts: Helm2Facts | null, output: Output): ShownJson => facts === null
 	? null
 	: {

@@ -23,7 +23,10 @@ const head = [
 	{title: words('RESULT'), align: 'left', least: 12},
 ] as const;
 
-/** A table of the records, then a paragraph for each that has something to say: a fault, a disagreement, or, where it is the only one, its content and layers. */
+/**
+ * Formats a table of records, followed by details of any decode errors and mismatches. A single record also shows its
+ * content and encoding layers.
+ */
 export const decodeText = async (records: readonly DecodedRecord[], output: Output, redactor: Redactor): Promise<Shown> => {
 	const rows = records.map(record => rowOf(record, output));
 	const details = records
@@ -77,7 +80,7 @@ const chartWords = ({name, version}: {readonly name: string | null; readonly ver
 
 const resultOf = ({helm2, mismatches}: DecodedRecord): Cell => {
 	if (helm2 !== null) {
-		return cell(words('Helm 2, by its labels'), 'attention');
+		return cell(words('Helm 2 (labels only)'), 'attention');
 	}
 
 	return mismatches.length === 0 ? cell(words('ok'), 'good') : cell(words('ok, see below'), 'attention');
@@ -88,7 +91,7 @@ const detailOf = (record: DecodedRecord, output: Output): Shown => {
 	return joinShown([
 		joinShown([objectName(record, output), words(':')]),
 		...(fault === null ? [] : [output.text(fault.message), reactionWords(fault), output.text(fault.hint)]),
-		...(helm2 === null ? [] : [words('A record of Helm 2 (Tiller). Its body has another format and is not read.')]),
+		...(helm2 === null ? [] : [words('This is a Helm 2 (Tiller) record. Its body uses a different format and is not decoded.')]),
 		...mismatches.map(mismatch => mismatchWords(mismatch, output)),
 		...(layers.length === 0 ? [] : [shown`layers: ${joinShown(layers.map(layerWords), words(', '))}`]),
 		...(sizes.payload === null ? [] : [shown`stored: ${bytes(sizes.payload)} of 1.0 MiB`]),
@@ -101,14 +104,14 @@ const mismatchWords = ({field, body, label, object}: Mismatch, output: Output): 
 		...side(words('label'), label, output),
 		...side(words('object'), object, output),
 	];
-	return shown`${words(field)} disagrees: ${joinShown(sides, words(', '))}`;
+	return shown`${words(field)} mismatch: ${joinShown(sides, words(', '))}`;
 };
 
-const side = (where: Shown, value: string | null, {name}: Output): Shown[] => value === null ? [] : [shown`${where} says ${name(value)}`];
+const side = (where: Shown, value: string | null, {name}: Output): Shown[] => value === null ? [] : [shown`${where} has ${name(value)}`];
 
 const layerWords = ({layer, ok, bytes: size}: LayerReport): Shown => {
 	if (!ok) {
-		return shown`${words(layer)} broken`;
+		return shown`${words(layer)} corrupt`;
 	}
 
 	return size === null ? words(layer) : shown`${words(layer)} ${bytes(size)}`;

@@ -43,7 +43,7 @@ const objectJson = (object: ObjectDiff, how: How): ShownJson => {
 	};
 };
 
-/** The documented shape of `diff -o json`. Unknown is null; values are redacted at their place. */
+/** The documented format of `diff -o json`. Unknown values are null, and secrets are redacted by field path. */
 export const diffJson = (diff: RevisionDiff, how: How): ShownJson => {
 	const {output, redactor} = how;
 	const valueSides = redactedValues(redactor, diff.values);

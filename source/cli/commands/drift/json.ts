@@ -11,7 +11,7 @@ import {shownJson, type ShownJson} from '../../output/shown-json.ts';
 
 type How = {readonly output: Output; readonly redactor: Redactor};
 
-/** The documented shape of `drift -o json`. Unknown is null; values are redacted at their place. */
+/** The documented format of `drift -o json`. Unknown values are null, and secrets are redacted by field path. */
 export const driftJson = ({release, method, objects, summary, rulesFile, rules, unknown}: DriftReport, how: How): ShownJson => ({
 	release: releaseJson(release, how.output),
 	method: words(method),
@@ -23,7 +23,10 @@ export const driftJson = ({release, method, objects, summary, rulesFile, rules, 
 
 const orNull = (text: string | null, {output}: Pick<How, 'output'>): ShownJson => text === null ? null : output.text(text);
 
-/** What a rule of the config file did; `idle` is why it folded nothing. */
+/**
+ * The effect of a `drift.ignore` rule. `folded` counts the differences it ignored, and `idle` explains why it matched
+ * none.
+ */
 const ruleJson = ({number, line, paths, reason, objects, folded, idle}: RuleUse, file: string | null, how: How): ShownJson => ({
 	rule: number,
 	file: orNull(file, how),
@@ -61,7 +64,7 @@ const noBlame: Blame = {
 	manager: null, operation: null, subresource: null, time: null, words: null,
 };
 
-/** Who holds a value, in the keys that all outputs have. */
+/** Describes a field's manager, using the same keys in every JSON output. */
 export const blameJson = (blame: Blame | null, how: Pick<How, 'output'>): Readonly<Record<string, ShownJson>> => {
 	const {manager, operation, subresource, time, words: inWords} = blame ?? noBlame;
 	return {

@@ -6,16 +6,19 @@ import type {Output} from '../../output/output.ts';
 import {releaseWords} from '../../output/release.ts';
 import {toldLines} from '../../output/told.ts';
 
-/** How much is printed: `all` unfolds what is harmless and lists what others added. */
+/** `all` includes ignored differences and fields added by other field managers. */
 export type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
 
-/** Stored against live as a text diff: `-` is stored, `+` is live; under each field who did it and what the next writes do to it. */
+/**
+ * Formats drift as a diff of stored (`-`) and live (`+`) values. Each field lists its manager and the effect of the
+ * next upgrade or rollback.
+ */
 export const driftText = (report: DriftReport, {output, redactor, all}: DriftTextOptions): Shown => {
 	const {release, method, summary} = report;
 	const isFolded = !all && summary.folded + summary.extras > 0;
 	const lines = toldLines(tellDrift(report, redactor, all), output);
 	return joinShown([
-		shown`${releaseWords(release, output)}, live against revision ${release.revision ?? 0} (${words(method)} method)`,
+		shown`${releaseWords(release, output)}, live state vs. revision ${release.revision ?? 0} (${words(method)} method)`,
 		joinShown([output.line(tellSummary(summary)), ...(isFolded ? [words('--all shows them')] : [])], words('; ')),
 		...(lines.length === 0 ? [] : [words(''), ...lines]),
 	], words('\n'));

@@ -3,7 +3,7 @@ import {words} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
 import type {ShownJson} from '../../output/shown-json.ts';
 
-/** The documented shape of `explain -o json`. What the log does not say is null. */
+/** The documented format of `explain -o json`. Details that are missing from the log are null. */
 export const explainJson = (findings: readonly ExplainFinding[], output: Output): ShownJson => ({findings: findings.map(finding => findingJson(finding, output))});
 
 const findingJson = ({row, confidence, alternatives, release, namespace, object, path, manager, text, line}: ExplainFinding, output: Output): ShownJson => ({

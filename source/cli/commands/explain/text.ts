@@ -10,28 +10,27 @@ import {paint, type Tone} from '../../output/colour.ts';
 import type {Output} from '../../output/output.ts';
 
 const tones: Readonly<Record<Severity, Tone>> = {critical: 'bad', warning: 'attention', info: 'plain'};
-const confidences: Readonly<Record<ExplainFinding['confidence'], Shown>> = {certain: words('certain'), likely: words('likely'), 'cannot-tell': words('a text alone cannot tell')};
+const confidences: Readonly<Record<ExplainFinding['confidence'], Shown>> = {certain: words('certain'), likely: words('likely'), 'cannot-tell': words('inconclusive from the log alone')};
 
 const newline = words('\n');
 const nothing = words('');
 
-/** The most of a message that is shown: the JSON holds the whole. */
+/** Longer messages are truncated in text output, but not in JSON. */
 const mostText = 1000;
 
-/** The findings as text: for each what it is, what the log says of it and where, what is safe, and what to look at next. */
 export const explainText = ({findings, lines}: ExplainedLog, output: Output): Shown => findings.length === 0
-	? section(null, [lines === 0 ? words('The log is empty.') : shown`${plural(lines, 'line')} read: no fault of a Helm release that the runbook knows. That does not prove that there is none.`], output)
+	? section(null, [lines === 0 ? words('The log is empty.') : shown`No known Helm errors found in ${plural(lines, 'line')}. The log may contain errors that the runbook does not cover.`], output)
 	: joinShown(findings.map(finding => findingText(finding, output)), words('\n\n'));
 
 const width = ({columns}: Output): number => Math.min(columns ?? 100, 100);
 
-/** A title of our own and paragraphs below it, set off; without a title they stand at the margin. */
+/** Paragraphs are indented only when there is a title. */
 const section = (title: Shown | null, paragraphs: readonly Shown[], output: Output): Shown => joinShown([
 	...(title === null ? [] : [title]),
 	...paragraphs.flatMap(text => title === null ? wrap(text, width(output)) : indent(wrap(text, width(output) - 2))),
 ], newline);
 
-/** Words for a row: its title, or its identifier where the runbook of this version has no page on it. */
+/** Falls back to the rule ID if the runbook has no page for it. */
 const titleOf = (row: Row | undefined, id: RuleId, output: Output): Shown => row === undefined ? output.name(id) : output.text(row.title);
 
 const excerpt = (text: Shown): Shown => text.length > mostText ? shown`${sliceShown(text, 0, mostText)} …` : text;
@@ -46,9 +45,9 @@ const findingText = (finding: ExplainFinding, output: Output): Shown => {
 		output.colour ? paint(head, row === undefined ? 'strong' : tones[row.severity]) : head,
 		...(row === undefined ? [] : [section(null, [output.text(row.words.meaning)], output)]),
 		section(shown`Line ${line}`, [excerpt(output.text(text))], output),
-		...(about.length === 0 ? [] : [section(words('About'), about, output)]),
-		...(others === null ? [] : [section(words('Or'), [others], output)]),
-		...(row === undefined ? [] : [section(words('Safe'), [output.text(row.words.safe)], output), section(words('Dangerous'), [output.text(row.words.dangerous)], output)]),
+		...(about.length === 0 ? [] : [section(words('Affects'), about, output)]),
+		...(others === null ? [] : [section(words('Other possible causes'), [others], output)]),
+		...(row === undefined ? [] : [section(words('Mitigation'), [output.text(row.words.safe)], output), section(words('Avoid'), [output.text(row.words.dangerous)], output)]),
 		...nextLines(finding, row, output),
 	], newline);
 };
@@ -56,12 +55,12 @@ const findingText = (finding: ExplainFinding, output: Output): Shown => {
 const aboutLines = ({release, namespace, object, path, manager}: ExplainFinding, output: Output): readonly Shown[] => [
 	release === null ? nothing : shown`release ${output.name(release)}`,
 	namespace === null ? nothing : shown`namespace ${output.name(namespace)}`,
-	object === null ? nothing : shown`object ${output.text(object)}`,
+	object === null ? nothing : shown`resource ${output.text(object)}`,
 	path === null ? nothing : shown`field ${output.text(path)}`,
 	manager === null ? nothing : shown`managed by ${output.text(manager)}`,
 ].filter(line => line !== nothing);
 
-/** What else the same text may mean, in the words of the rows. */
+/** Lists the other rules that match the same message. */
 const alternativesOf = ({alternatives}: ExplainFinding, output: Output): Shown | null => alternatives.length === 0
 	? null
 	: joinShown(alternatives.map(id => {
@@ -69,11 +68,11 @@ const alternativesOf = ({alternatives}: ExplainFinding, output: Output): Shown |
 		return row === undefined ? output.name(id) : shown`${output.text(row.title)} (${output.name(id)})`;
 	}), words('; '));
 
-/** Commands stand on a line of their own and are never wrapped. */
+/** Each command gets its own unwrapped line so that it can be copied. */
 const nextLines = ({release, namespace, row: id}: ExplainFinding, row: Row | undefined, output: Output): readonly Shown[] => {
 	const commands = [
 		...(release === null ? [] : [`helm-triage triage ${namespace === null ? '' : `${namespace}/`}${release}`]),
 		...(row === undefined ? [] : [`helm-triage runbook ${id}`]),
 	];
-	return commands.length === 0 ? [] : [joinShown([words('Next'), ...commands.map(command => shown`  ${output.command(command)}`)], newline)];
+	return commands.length === 0 ? [] : [joinShown([words('Next steps'), ...commands.map(command => shown`  ${output.command(command)}`)], newline)];
 };

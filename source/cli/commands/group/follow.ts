@@ -6,12 +6,12 @@ import {shown, words} from '../../../core/text/shown.ts';
 import type {Step, Steps} from '../../../ports/step.ts';
 import type {Context} from '../../command.ts';
 
-/** How a group ended, and the last that was known of it, which a Problem does not hold. */
+/** `last` is the most recent partial outcome, which is available even if the run failed. */
 export type Followed = {readonly result: Result<GroupOutcome>; readonly last: GroupOutcome | null};
 
 const runningIn = (outcome: GroupOutcome | null): MemberOutcome | null => outcome?.members.find(({state}) => state === 'running') ?? null;
 
-/** Tells what is new, a line each: which release is begun, what Helm prints, what became of it. */
+/** Returns a function that prints what changed since its last call: releases that started, Helm output and results. */
 const teller = ({output}: Context): ((outcome: GroupOutcome) => void) => {
 	const told = new Map<string, MemberOutcome['state']>();
 	const printed = new Map<string, number>();
@@ -38,7 +38,7 @@ const teller = ({output}: Context): ((outcome: GroupOutcome) => void) => {
 	};
 };
 
-/** What is said while nothing else is: Helm may be silent for minutes. */
+/** Keeps a progress indicator visible, because Helm can be silent for minutes. */
 const progressOf = (outcome: GroupOutcome): Step<never> | null => {
 	const running = runningIn(outcome);
 	if (running === null) {
@@ -50,7 +50,7 @@ const progressOf = (outcome: GroupOutcome): Step<never> | null => {
 	return own?.phase === 'watch' && watch !== null
 		? {
 			kind: 'progress',
-			what: `${release}: watching the records, seconds`,
+			what: `${release}: watching release records (seconds)`,
 			done: watch.passed,
 			total: watch.total,
 		}
@@ -63,28 +63,27 @@ const progressOf = (outcome: GroupOutcome): Step<never> | null => {
 };
 
 /**
-Ctrl-C while a release is done: what was begun is let come to its end, and the person is asked whether anything further is to be begun.
-
-Without a terminal there is nobody to ask, and nothing further is. A second Ctrl-C ends us and leaves Helm running.
-*/
+ * On Ctrl-C, asks whether to skip the remaining releases. The current release is allowed to finish.
+ * Without a terminal, the answer is yes. A second Ctrl-C exits and leaves Helm running.
+ */
 const wantsStop = async ({ask, output, canAsk}: Context, release: string, ended: AbortSignal): Promise<boolean> => {
-	const stopping = words('Nothing further is begun.');
+	const stopping = words('No further releases will be started.');
 	if (!canAsk) {
 		output.remark(stopping);
 		return true;
 	}
 
-	output.remark(shown`${output.text(release)} is being done. Once its records are saved it comes to its end, whatever you answer.`);
-	const answer = await ask(words('Type stop to begin nothing further, or press Enter to go on. Ctrl-C again leaves Helm running and ends helm-triage:'), ended);
+	output.remark(shown`${output.text(release)} is in progress. Once its records are backed up, it will finish regardless of your answer.`);
+	const answer = await ask(words('Type stop to skip the remaining releases, or press Enter to continue. Ctrl-C again exits and leaves Helm running:'), ended);
 	const isStop = answer?.trim() === 'stop';
 	if (!ended.aborted) {
-		output.remark(isStop ? stopping : words('Going on.'));
+		output.remark(isStop ? stopping : words('Continuing.'));
 	}
 
 	return isStop;
 };
 
-/** Follows a group from the command line: the releases as they come, Helm's lines, and Ctrl-C asked about. */
+/** Runs a group while printing progress and Helm output, and handles Ctrl-C. */
 export const followGroup = async (context: Context, run: (stop: AbortSignal) => Steps<GroupOutcome>): Promise<Followed> => {
 	const {output, format, signal} = context;
 	const stop = new AbortController();

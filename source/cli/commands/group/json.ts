@@ -26,7 +26,10 @@ const memberJson = ({reference, after, named, from, to, skip, reasons, plan}: Gr
 	};
 };
 
-/** The documented shape of a group's plan. `releases` stand in the order in which they are done; one with a `skip` has nothing left to do, and its `plan` is null; `confirm` and `context` are what is to be typed. */
+/**
+ * The documented JSON format of a group plan. `releases` is in execution order; a skipped release has a `skip` reason
+ * and a null `plan`. `confirm` and `confirmContext` are the values that confirm the plan.
+ */
 export const groupJson = ({action, members, digest, verdict, confirm, context, owners, notes, unavailable, resumes}: GroupPlan, how: How): ShownJson => {
 	const {output} = how;
 	return {
@@ -53,7 +56,7 @@ const endJson = ({state, why, problem, outcome}: MemberOutcome, {reference}: Gro
 	outcome: outcome === null ? null : outcomeJson(outcome, output),
 });
 
-/** How a group went: what became of each release, and whether somebody stopped it. */
+/** The result for each release, and whether the user stopped the group. */
 export const groupOutcomeJson = ({plan, members, stopping}: GroupOutcome, output: Output): ShownJson => ({
 	stopped: stopping,
 	releases: members.map((member, index) => endJson(member, plan.members[index]!, output)),

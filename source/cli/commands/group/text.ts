@@ -47,19 +47,22 @@ const order = async (plan: GroupPlan, output: Output): Promise<Shown> => table(h
 const reasonLines = ({release}: GroupMember, {code, message, object, acknowledge, acknowledged}: StopReason, output: Output): readonly Shown[] => [
 	shown`  ${output.text(release)} ${output.name(code)}${object === null ? words('') : shown`: ${output.text(object)}`}${words(acknowledged ? ' (acknowledged)' : '')}`,
 	...indent(wrap(output.text(message), planWidth(output) - 4), fourSpaces),
-	...acknowledge === null || acknowledged ? [] : [shown`    --acknowledge ${output.text(release)}:${output.name(acknowledge)} accepts it.`],
+	...acknowledge === null || acknowledged ? [] : [shown`    Override with --acknowledge ${output.text(release)}:${output.name(acknowledge)}`],
 ];
 
 const section = (title: Shown, lines: readonly Shown[]): readonly Shown[] => lines.length === 0 ? [] : [joinShown([title, ...lines], newline)];
 
 const noteLines = (notes: readonly string[], output: Output): readonly Shown[] => notes.flatMap(note => indent(wrap(output.text(note), planWidth(output) - 2)));
 
-/** What a group is, at the end of its plan, where somebody who is asked reads it: where, what, the releases in their order, and what speaks against it. */
+/**
+ * Summarizes the cluster, action, release order and blockers. It is printed last so that it is visible at the
+ * confirmation prompt.
+ */
 const summary = async (plan: GroupPlan, output: Output): Promise<Shown> => {
 	const {action, verdict, members, digest, notes, unavailable, where, confirm} = plan;
 	const left = leftIn(plan);
 	const title = left.length === 0
-		? words('Nothing is left to do')
+		? words('Nothing left to do')
 		: shown`${output.line(capitalised(getGroupSupport(action).verb.base))} ${output.text(confirm)}: ${words(verdict === 'go' ? 'GO' : 'STOP')}`;
 	return joinShown([
 		joinShown([
@@ -69,13 +72,13 @@ const summary = async (plan: GroupPlan, output: Output): Promise<Shown> => {
 		], newline),
 		await order(plan, output),
 		...section(words('Skipped'), members.filter(({skip}) => skip !== null).flatMap(({release, skip}) => indent(wrap(shown`${output.text(release)}: ${output.text(skip!)}`, planWidth(output) - 2)))),
-		...section(words(verdict === 'go' ? 'Acknowledged' : 'Why it stops'), left.flatMap(member => member.reasons.flatMap(reason => reasonLines(member, reason, output)))),
+		...section(words(verdict === 'go' ? 'Acknowledged' : 'Blockers'), left.flatMap(member => member.reasons.flatMap(reason => reasonLines(member, reason, output)))),
 		...section(words('Note'), noteLines(notes, output)),
 		...unavailable === null ? [] : [joinShown(wrap(output.text(unavailable.message), planWidth(output)), newline)],
 	], words('\n\n'));
 };
 
-/** A group as text: the plan of each release whole, in their order, and then the group as one. */
+/** Formats each release's full plan in execution order, followed by the group summary. */
 export const groupText = async (plan: GroupPlan, {output, redactor}: How): Promise<Shown> => {
 	const left = leftIn(plan);
 	return joinShown([
@@ -86,5 +89,5 @@ export const groupText = async (plan: GroupPlan, {output, redactor}: How): Promi
 	], words('\n\n'));
 };
 
-/** What became of each release, a line each. */
+/** Formats one result line per release. */
 export const outcomeText = (outcome: GroupOutcome, output: Output): Shown => joinShown(groupFacts(outcome).flatMap(fact => wrap(output.line(fact), planWidth(output))), newline);

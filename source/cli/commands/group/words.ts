@@ -8,10 +8,9 @@ import type {Context} from '../../command.ts';
 import {parseRelease, type NamedRelease} from '../../parse/release-name.ts';
 import {readConfirmation, type Confirmation} from '../plan/confirm.ts';
 
-/** What a person accepts of one release, by the name that they gave it. */
+/** A parsed `--acknowledge [NAMESPACE/]NAME:CODE` value. */
 type Accepted = {readonly namespace: string | null; readonly name: string; readonly code: string};
 
-/** What was asked of a group, as far as the command line alone can say it. */
 export type AskedGroup = Omit<GroupInput, 'acknowledge'> & {
 	readonly acknowledge: readonly Accepted[];
 	readonly confirmation: Confirmation | null;
@@ -27,7 +26,7 @@ const readReleases = (words: readonly string[], action: Action, namespace: strin
 		}
 
 		if (action.target !== 'revision' && read.value.revision !== null) {
-			return fail('usage', `"${word}" names a revision, but ${action.name} applies to the whole release.`, 'Write NAME or NAMESPACE/NAME.');
+			return fail('usage', `"${word}" names a revision, but ${action.name} applies to the whole release.`, 'Use NAME or NAMESPACE/NAME.');
 		}
 
 		requests.push({namespace: read.value.namespace, name: read.value.name, to: read.value.revision});
@@ -36,7 +35,7 @@ const readReleases = (words: readonly string[], action: Action, namespace: strin
 	return ok(requests);
 };
 
-/** Reads `--acknowledge NAME:CODE`. Problem `usage`: no release, no code, or one that nobody can lift. */
+/** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing or the blocker cannot be acknowledged. */
 const readAccepted = ({flags, options}: Pick<Context, 'flags' | 'options'>): Result<readonly Accepted[]> => {
 	const accepted: Accepted[] = [];
 	const liftable: readonly string[] = [...acknowledgeable];
@@ -44,14 +43,14 @@ const readAccepted = ({flags, options}: Pick<Context, 'flags' | 'options'>): Res
 		const colon = given.lastIndexOf(':');
 		const code = given.slice(colon + 1);
 		const release: Result<NamedRelease> = colon === -1
-			? fail('usage', `"${given}" does not say which release it is about.`, `Write NAMESPACE/NAME:${code}.`)
+			? fail('usage', `--acknowledge "${given}" does not name a release.`, `Use NAMESPACE/NAME:${code}.`)
 			: parseRelease(given.slice(0, colon), {namespace: options.namespace, revisions: false});
 		if (!release.ok) {
 			return release;
 		}
 
 		if (!liftable.includes(code)) {
-			return fail('usage', `"${code}" is no reason against a plan that may be acknowledged.`, `These may be: ${liftable.toSorted().join(', ')}.`);
+			return fail('usage', `"${code}" is not a blocker that can be acknowledged.`, `Valid codes: ${liftable.toSorted().join(', ')}.`);
 		}
 
 		accepted.push({namespace: release.value.namespace, name: release.value.name, code});
@@ -60,18 +59,18 @@ const readAccepted = ({flags, options}: Pick<Context, 'flags' | 'options'>): Res
 	return ok(accepted);
 };
 
-/** Reads words and flags of `group`, and refuses what could not end well before anything is asked of a cluster. Problem `usage`. */
+/** Validates the arguments of `group` before the cluster is contacted. Errors: `usage`. */
 export const readGroup = (context: Context): Result<AskedGroup> => {
 	const {words, flags, options} = context;
 	const [name, ...names] = words;
 	const actions = listGroupActions();
 	const action = actions.find(candidate => candidate.name === name);
 	if (action === undefined) {
-		return fail('usage', name === undefined ? 'What is to be done to which releases?' : `"${name}" is nothing that is done to a group.`, `Write ${actions.map(candidate => `\`group ${candidate.name} NAME…\``).join(' or ')}.`);
+		return fail('usage', name === undefined ? 'group requires an action and at least one release.' : `Unknown group action "${name}".`, `Use ${actions.map(candidate => `\`group ${candidate.name} NAME…\``).join(' or ')}.`);
 	}
 
 	if (names.length === 0) {
-		return fail('usage', `Which releases are to be ${action.group.verb.past}?`, `Write \`group ${name} NAME…\`.`);
+		return fail('usage', `Specify the releases to be ${action.group.verb.past}.`, `Use \`group ${name} NAME…\`.`);
 	}
 
 	for (const other of actions) {

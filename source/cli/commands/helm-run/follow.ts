@@ -7,14 +7,10 @@ import type {Step, Steps} from '../../../ports/step.ts';
 import type {Context} from '../../command.ts';
 import {historiesText} from '../plan/histories.ts';
 
-/** How a run ended, and the last that was known of it, which a Problem does not hold. */
+/** `last` is the most recent partial outcome, which is available even if the run failed. */
 export type Executed = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
 
-/**
-Lets progress pass and hands partial values over.
-
-@yields Progress.
-*/
+/** Forwards progress steps and passes each partial outcome to `onOutcome`. */
 async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutcome) => Promise<void>): Steps<ActionOutcome> {
 	for (;;) {
 		const step = await steps.next();
@@ -36,37 +32,37 @@ async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutco
 	}
 }
 
-/** What is said while nothing else is: Helm may be silent for minutes. */
+/** Keeps a progress indicator visible, because Helm can be silent for minutes. */
 const progressOf = ({phase, plan, watch}: ActionOutcome): Step<never> | null => {
 	if (phase === 'run') {
 		return {kind: 'progress', what: describeHelmRun(plan).progress, done: 0, total: null};
 	}
 
 	return phase === 'watch' && watch !== null
-		? {kind: 'progress', what: 'watching the records, seconds', done: watch.passed, total: watch.total}
+		? {kind: 'progress', what: 'watching release records (seconds)', done: watch.passed, total: watch.total}
 		: null;
 };
 
 /**
-Ctrl-C while Helm runs does not reach Helm, which is in a session of its own: the person is told what an interruption leaves, and asked.
-
-Without a terminal Helm is left to end. A second Ctrl-C ends us and leaves Helm running.
-*/
+ * Ctrl-C does not reach Helm, which runs in its own process session. This explains the consequences and asks whether to
+ * interrupt it.
+ * Without a terminal, Helm is allowed to finish. A second Ctrl-C exits and leaves Helm running.
+ */
 const whileHelmRuns = async ({ask, output}: Context, plan: Plan, ended: AbortSignal): Promise<boolean> => {
 	output.remark(shown`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`);
-	const answer = await ask(words('Type interrupt to interrupt Helm, or press Enter to go on waiting. Ctrl-C again leaves Helm running and ends helm-triage:'), ended);
+	const answer = await ask(words('Type interrupt to interrupt Helm, or press Enter to keep waiting. Ctrl-C again exits and leaves Helm running:'), ended);
 	if (answer?.trim() === 'interrupt') {
 		return true;
 	}
 
 	if (!ended.aborted) {
-		output.remark(words('Waiting for Helm to end.'));
+		output.remark(words('Waiting for Helm to finish.'));
 	}
 
 	return false;
 };
 
-/** Follows a running plan from the command line: Helm's lines as they come, and Ctrl-C asked about while Helm runs. */
+/** Runs a plan while streaming Helm's output, and handles Ctrl-C. */
 export const followRun = async (context: Context, run: (signal: AbortSignal) => Steps<ActionOutcome>): Promise<Executed> => {
 	const {output, format, signal} = context;
 	const interruption = new AbortController();

@@ -7,5 +7,5 @@ import {planWidth} from '../plan/plan-text.ts';
 /** The summary of an action that succeeded. */
 export const factsText = (outcome: ActionOutcome, output: Output): Shown => joinShown([
 	...outcome.facts.map(fact => output.text(fact)),
-	...!('outputFile' in outcome) || outcome.outputFile === null ? [] : [shown`What Helm printed is in ${output.command(outcome.outputFile)}.`],
+	...!('outputFile' in outcome) || outcome.outputFile === null ? [] : [shown`Helm's output is saved in ${output.command(outcome.outputFile)}.`],
 ].flatMap(line => wrap(line, planWidth(output))), words('\n'));

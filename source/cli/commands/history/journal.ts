@@ -9,14 +9,17 @@ import {utcTime} from '../../output/time.ts';
 const unknown = words('·');
 
 const head = [
-	{title: words('DONE BY HELM-TRIAGE'), align: 'left', least: null},
-	{title: words('PERSON'), align: 'left', least: 6},
+	{title: words('RUN BY HELM-TRIAGE'), align: 'left', least: null},
+	{title: words('USER'), align: 'left', least: 6},
 	{title: words('ACTION'), align: 'left', least: null},
 	{title: words('RESULT'), align: 'left', least: 10},
 	{title: words('BACKUP'), align: 'left', least: null},
 ] as const;
 
-/** What was done to a release by helm-triage from this machine, the newest first; nothing where nothing was. */
+/**
+ * Formats a table of the actions that helm-triage ran on the release from this machine, newest first. Returns no lines
+ * if there are none.
+ */
 export const journalText = async (entries: readonly JournalEntry[], output: Output): Promise<readonly Shown[]> => {
 	const acts = actsOf(entries).toReversed();
 	return acts.length === 0
@@ -30,7 +33,7 @@ export const journalText = async (entries: readonly JournalEntry[], output: Outp
 		]), output)];
 };
 
-/** The entries as data, oldest first as they were written. */
+/** Keeps the journal's order, oldest first. */
 export const journalJson = (entries: readonly JournalEntry[], output: Output): ShownJson => entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
 	time: output.text(time),
 	person: person === null ? null : output.text(person),
@@ -42,5 +45,4 @@ export const journalJson = (entries: readonly JournalEntry[], output: Output): S
 	details: details.map(detail => output.text(detail)),
 }));
 
-/** Joins what is not empty with an empty line between. */
 export const paragraphs = (texts: readonly Shown[]): Shown => joinShown(texts, words('\n\n'));

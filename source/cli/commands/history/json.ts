@@ -7,7 +7,10 @@ import type {ShownJson} from '../../output/shown-json.ts';
 import {statusWord} from '../../output/status.ts';
 import {utcTime} from '../../output/time.ts';
 
-/** The documented shape of `history -o json`, newest revision first; what is unknown is null. */
+/**
+ * The documented format of `history -o json`, newest revision first. Unknown values are null. `believed` has the latest
+ * and deployed revisions as Helm sees them.
+ */
 export const historyJson = ({release, revisions, believed, anomalies}: History, lock: Lock | null, output: Output): Readonly<Record<string, ShownJson>> => ({
 	release: releaseJson(release, output),
 	revisions: revisions.map(revision => revisionJson(revision, output)),
@@ -16,7 +19,7 @@ export const historyJson = ({release, revisions, believed, anomalies}: History, 
 	anomalies: anomalies.map(({code, revisions: numbers, message}) => ({code: words(code), revisions: [...numbers], message: output.text(message)})),
 });
 
-/** A lock in JSON: `{revision,verdict,since,reasons}`; null where there is none. */
+/** Returns null if the release is not locked. */
 export const lockJson = (lock: Lock | null, {text}: Output): ShownJson => lock === null || lock.verdict === 'none'
 	? null
 	: {
@@ -40,7 +43,7 @@ const revisionJson = (revision: Revision, output: Output): ShownJson => ({
 	fault: faultJson(revision.fault, output),
 });
 
-/** Chart and version joined as Helm's own `history` does; null where the record names no chart. */
+/** Joins the chart name and version like `helm history`. Returns null if the record has neither. */
 export const chartName = ({chart, chartVersion}: Pick<Revision, 'chart' | 'chartVersion'>): string | null => {
 	const parts = [chart, chartVersion].filter(part => part !== null);
 	return parts.length === 0 ? null : parts.join('-');

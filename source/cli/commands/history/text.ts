@@ -22,7 +22,9 @@ const head = [
 	{title: words('DESCRIPTION'), align: 'left', least: 20},
 ] as const;
 
-/** The table of revisions, newest first, and below it what Helm believes, the lock with its reasons, and what does not add up. */
+/**
+ * Formats the revision table, newest first, followed by Helm's view of the release, the lock and any inconsistencies.
+ */
 export const historyText = async (history: History, lock: Lock | null, {today, output}: {readonly today: number; readonly output: Output}): Promise<Shown> => {
 	const rows = history.revisions.map(revision => rowOf(revision, today, output));
 	return joinShown([
@@ -52,26 +54,26 @@ const descriptionOf = ({fault, scar, description}: Revision, {line}: Output): Ce
 	}
 
 	const text = description === null ? unknown : line(description);
-	return scar === null ? cell(text) : cell(shown`cut off, released by ${scar.releasedBy} (${text})`, 'quiet');
+	return scar === null ? cell(text) : cell(shown`interrupted, unlocked by revision ${scar.releasedBy} (${text})`, 'quiet');
 };
 
 const believed = ({release, believed: {last, deployed}}: History, output: Output): Shown => {
 	const name = releaseWords(release, output);
 
 	if (last === null) {
-		return shown`Helm finds no revision of ${name} that it can read.`;
+		return shown`Helm cannot read any revision of ${name}.`;
 	}
 
 	return deployed === null
-		? shown`For Helm the last revision of ${name} is ${last}, and none is deployed.`
-		: shown`For Helm the last revision of ${name} is ${last}, and ${deployed} is deployed.`;
+		? shown`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
+		: shown`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`;
 };
 
 const verdicts: Readonly<Record<Lock['verdict'], Shown>> = {
 	held: words('held'),
 	stale: words('stale'),
 	'final-write-lost': words('final write lost'),
-	'cannot-tell': words('cannot tell'),
+	'cannot-tell': words('may be active or stale'),
 	none: words('none'),
 };
 

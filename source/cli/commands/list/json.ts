@@ -5,7 +5,10 @@ import type {ShownJson} from '../../output/shown-json.ts';
 import {statusWord} from '../../output/status.ts';
 import {utcTime} from '../../output/time.ts';
 
-/** The documented shape of `list -o json`. `source` says whether a record (`record`) or its label alone (`label`) stands behind the status. */
+/**
+ * The documented format of `list -o json`. `source` is `record` if the status comes from the decoded record, or `label`
+ * if only its label was read.
+ */
 export const listJson = (rows: readonly ReleaseRow[], output: Output): ShownJson => ({
 	releases: rows.map(({namespace, name, revision, status, updated, source, faults}) => ({
 		namespace: namespace === null ? null : output.name(namespace),

@@ -17,7 +17,7 @@ const narrow = [
 	{title: words('UPDATED'), align: 'left', least: null},
 ] as const;
 
-const what = {title: words('WHAT'), align: 'left', least: 12} as const;
+const what = {title: words('DETAILS'), align: 'left', least: 12} as const;
 
 const wide: readonly Column[] = [
 	...narrow,
@@ -27,10 +27,13 @@ const wide: readonly Column[] = [
 	{title: words('DESCRIPTION'), align: 'left', least: 12},
 ];
 
-/** How the list is drawn. `now` is the time of the records, which a dump knows by a lower bound alone; `today` is the time of who reads it. */
+/**
+ * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
+ * from, in epoch milliseconds.
+ */
 export type ListView = {readonly isWide: boolean; readonly now: Now; readonly today: number; readonly output: Output};
 
-/** The table of releases. Times are ages on a terminal and RFC 3339 in a file; a cell that is not known is `·`. `today` is what ages are counted from, in milliseconds. */
+/** Times are shown as ages on a terminal and as RFC 3339 otherwise. Unknown values are shown as `·`. */
 export const listTable = async (rows: readonly ReleaseRow[], {isWide, now, today, output}: ListView): Promise<Shown> => table(
 	isWide ? wide : [...narrow, what],
 	rows.map(row => [...common(row, today, output), ...(isWide ? [...chart(row, output), whatCell(row, now, output), description(row, output)] : [whatCell(row, now, output)])]),

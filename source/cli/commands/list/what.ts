@@ -1,10 +1,12 @@
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
 import {span} from '../../../core/text/times.ts';
 
-/** What time it is where the records are: milliseconds, null where nobody knows, and whether it may be later. */
+/** The cluster's time in epoch milliseconds, or null if unknown. With `isFloor`, it is only a lower bound. */
 export type Now = {readonly time: number | null; readonly isFloor: boolean};
 
-/** How long something stands, as ` 41m`; of a dump, which knows no later time than its newest, at least so long, and nothing where that says nothing. */
+/**
+ * Formats an age such as ` 41m`. For file input the age is only a lower bound, and is omitted if it is under a minute.
+ */
 const standing = (created: string | null, {time, isFloor}: Now): string => {
 	if (created === null || time === null) {
 		return '';
@@ -15,21 +17,20 @@ const standing = (created: string | null, {time, isFloor}: Now): string => {
 };
 
 /**
-What a row of the list says beside its status, in a few words: what its record's fault is, how long a lock stands, where there is something to go back to.
-
-It claims nothing that only the records' bodies or the live objects know.
-*/
+ * Summarizes a release for the list: its decode errors, lock age or last good revision.
+ * It makes no claims that would require decoding more records or reading live resources.
+ */
 export const whatIsUp = ({status, faults, created, lastGood}: ReleaseRow, now: Now): string => {
 	if (faults.length > 0) {
 		return faults.map(({message}) => message).join('; ');
 	}
 
 	const age = standing(created, now);
-	const back = lastGood === null ? 'no older good one' : `last good ${lastGood}`;
+	const back = lastGood === null ? 'no earlier good revision' : `last good rev ${lastGood}`;
 
 	switch (status) {
 		case 'pending-install': {
-			return `first install open${age}`;
+			return `install pending${age}`;
 		}
 
 		case 'pending-upgrade':
@@ -42,7 +43,7 @@ export const whatIsUp = ({status, faults, created, lastGood}: ReleaseRow, now: N
 		}
 
 		case 'uninstalling': {
-			return `uninstall open${age}`;
+			return `uninstall pending${age}`;
 		}
 
 		case 'uninstalled': {
@@ -54,11 +55,11 @@ export const whatIsUp = ({status, faults, created, lastGood}: ReleaseRow, now: N
 		}
 
 		case 'superseded': {
-			return 'newest record is superseded: nothing is deployed';
+			return 'latest revision is superseded: nothing is deployed';
 		}
 
 		default: {
-			return 'Helm knows no such status';
+			return 'not a valid Helm status';
 		}
 	}
 };

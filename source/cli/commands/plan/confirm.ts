@@ -8,7 +8,7 @@ import {shown} from '../../../core/text/shown.ts';
 import type {Context} from '../../command.ts';
 import {typeToConfirm, type Wanted} from './type-to-confirm.ts';
 
-/** A confirmation as a script gives it. */
+/** A non-interactive confirmation, given with flags. */
 export type Confirmation = {
 	readonly name: string;
 	readonly digest: string;
@@ -17,10 +17,10 @@ export type Confirmation = {
 };
 
 /**
-Reads `--confirm`, `--digest` and `--confirm-context` before anything is asked of a cluster; null where the person is to be asked.
-
-Problem `usage`: one without the other, or a digest that is too short to mean anything.
-*/
+ * Parses `--confirm`, `--digest` and `--confirm-context`. Returns null if none is set, which means the user must be
+ * prompted.
+ * Errors: `usage` if a required flag is missing or the digest is invalid.
+ */
 export const readConfirmation = ({flags}: Pick<Context, 'flags'>): Result<Confirmation | null> => {
 	const name = flags.text('confirm');
 	const digest = flags.text('digest');
@@ -28,19 +28,19 @@ export const readConfirmation = ({flags}: Pick<Context, 'flags'>): Result<Confir
 	if (name === null) {
 		return digest === null && context === null
 			? ok(null)
-			: fail('usage', `--${digest === null ? 'confirm-context' : 'digest'} goes with --confirm NAME.`, 'A script confirms with --confirm NAME --digest DIGEST, from the plan that --dry-run prints.');
+			: fail('usage', `--${digest === null ? 'confirm-context' : 'digest'} requires --confirm NAME.`, 'Get the digest with --dry-run, then pass --confirm NAME --digest DIGEST.');
 	}
 
 	if (digest === null) {
-		return fail('usage', '--confirm needs the digest of the plan that was looked at.', 'Pass --digest DIGEST; --dry-run prints it.');
+		return fail('usage', '--confirm requires the digest of the plan you reviewed.', 'Pass --digest DIGEST; --dry-run prints it.');
 	}
 
 	return digest.length < shortestDigest || !/^[0-9a-f]+$/iv.test(digest)
-		? fail('usage', `"${digest}" is no digest: give its first ${shortestDigest} characters or more.`, '--dry-run prints it.')
+		? fail('usage', `Invalid digest "${digest}": expected at least ${shortestDigest} hexadecimal characters.`, 'Get the digest with --dry-run.')
 		: ok({name, digest, context});
 };
 
-/** Checks the codes of `--acknowledge`. Problem `usage` for one that is no reason against a rollback, or one that nobody can lift. */
+/** Parses `--acknowledge`. Errors: `usage` if a blocker code is unknown or cannot be acknowledged. */
 export const readAcknowledged = ({flags}: Pick<Context, 'flags'>): Result<readonly string[]> => {
 	const given = flags.list('acknowledge');
 	const liftable: readonly string[] = [...acknowledgeable];
@@ -50,18 +50,21 @@ export const readAcknowledged = ({flags}: Pick<Context, 'flags'>): Result<readon
 	}
 
 	const known: readonly string[] = stopCodes;
-	return fail('usage', known.includes(wrong) ? `${wrong} cannot be acknowledged: what stands behind it must change.` : `"${wrong}" is no reason against a plan.`, `These may be acknowledged: ${liftable.toSorted().join(', ')}.`);
+	return fail('usage', known.includes(wrong) ? `Blocker ${wrong} cannot be acknowledged: fix its cause instead.` : `Unknown blocker code "${wrong}".`, `Valid codes: ${liftable.toSorted().join(', ')}.`);
 };
 
-/** Holds `--confirm-context` to the context that a protected plan wants (null elsewhere). Problem `usage`. */
+/** Verifies `--confirm-context`. `expected` is null unless the context is protected. Errors: `usage`. */
 export const checkContext = (given: string | null, wanted: string | null, where: string): Result<null> => wanted === null || given === wanted
 	? ok(null)
-	: fail('usage', given === null ? `${where} looks like production: its context must be confirmed too.` : `--confirm-context says ${given}, but the context is ${wanted}.`, `Pass --confirm-context ${wanted} if that is where you mean to act. Nothing was run.`);
+	: fail('usage', given === null ? `${where} looks like production: its context must be confirmed too.` : `--confirm-context is "${given}", but the context is ${wanted}.`, `Pass --confirm-context ${wanted} if this is the intended cluster. Nothing was run.`);
 
-/** Holds a script's confirmation to the plan that was just made. Problems: `usage` (another release or context), `moved` (another digest). */
+/**
+ * Verifies the confirmation flags against the current plan. Errors: `usage` (wrong release or context), `moved` (digest
+ * mismatch).
+ */
 export const checkConfirmation = ({name, digest, context}: Confirmation, plan: Plan): Result<null> => {
 	if (name !== plan.release.name) {
-		return fail('usage', `--confirm says ${name}, but the release is ${plan.release.name}.`, 'Nothing was run.');
+		return fail('usage', `--confirm is "${name}", but the release is ${plan.release.name}.`, 'Nothing was run.');
 	}
 
 	const held = checkContext(context, contextToConfirm(plan), plan.where);
@@ -71,10 +74,13 @@ export const checkConfirmation = ({name, digest, context}: Confirmation, plan: P
 
 	return matchesDigest(digest, plan.digest)
 		? ok(null)
-		: fail('moved', `The plan is not the one that was confirmed: its digest is ${plan.digest.slice(0, shortestDigest)} now.`, 'Cluster, records or objects moved since, or other flags were given. Look at the new plan with --dry-run. Nothing was run.');
+		: fail('moved', `The plan has changed since it was confirmed: its digest is now ${plan.digest.slice(0, shortestDigest)}.`, 'The cluster, release records, resources or flags differ. Review the new plan with --dry-run. Nothing was run.');
 };
 
-/** Asks the person to type the context where it is protected, the owners that they paused, and the release. Problem `declined` for anything else. */
+/**
+ * Prompts for the names of the context (if protected), each paused GitOps owner and the release. Errors: `declined` on
+ * a mismatch.
+ */
 export const askConfirmation = async (context: Pick<Context, 'ask' | 'output' | 'signal'>, plan: Plan, purpose: string): Promise<Result<null>> => {
 	const named = (what: string, text: string): Wanted => ({what: shown`the name of the ${context.output.text(what)}`, text, wrong: `That is not the name of the ${what}.`});
 	const guarded = contextToConfirm(plan);
@@ -85,10 +91,9 @@ export const askConfirmation = async (context: Pick<Context, 'ask' | 'output' | 
 	]);
 };
 
-/** What a person or a script has said of a plan before it is made. */
 export type Said = {readonly acknowledge: readonly string[]; readonly confirmation: Confirmation | null; readonly dryRun: boolean};
 
-/** Reads the flags that every acting command has. Problem `usage`. */
+/** Parses the flags that all actions share. Errors: `usage`. */
 export const readSaid = (context: Pick<Context, 'flags'>): Result<Said> => {
 	const acknowledged = readAcknowledged(context);
 	if (!acknowledged.ok) {

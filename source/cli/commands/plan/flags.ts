@@ -1,10 +1,10 @@
 import {valued, yes, type Flag} from '../../../core/command/flags.ts';
 
-/** The flags of every command that acts: to stop after the plan, to confirm in a script, and to accept what speaks against it. */
+/** Flags shared by every command that changes the cluster. */
 export const planFlags: readonly Flag[] = [
-	yes('dry-run', 'stop after the plan; exits 0 for go and 3 for stop'),
-	valued('confirm NAME', 'text', 'confirm with the release\'s name instead of being asked; needs --digest'),
-	valued('digest DIGEST', 'text', 'the digest of the plan that was looked at, 16 characters or more'),
-	valued('confirm-context NAME', 'text', 'confirm the context too, where it looks like production'),
-	valued('acknowledge CODE', 'list', 'accept one reason against the plan; may be given more than once'),
+	yes('dry-run', 'Only print the plan; exits 3 if it is blocked, otherwise 0'),
+	valued('confirm NAME', 'text', 'Confirm with the release name instead of a prompt; requires --digest'),
+	valued('digest DIGEST', 'text', 'Digest of the plan you reviewed (at least 16 characters)'),
+	valued('confirm-context NAME', 'text', 'Confirm the kube context; required if it looks like production'),
+	valued('acknowledge CODE', 'list', 'Override one blocker (repeatable)'),
 ];

@@ -19,7 +19,6 @@ const rowOf = ({revision, status, description}: Revision, output: Output) => [
 	cell(description === null ? unknown : output.line(description)),
 ];
 
-/** Newest revisions of a history; older ones are counted. */
 const newest = 8;
 
 const historyLines = async (title: Shown, {revisions}: History, output: Output): Promise<Shown> => joinShown([
@@ -28,7 +27,7 @@ const historyLines = async (title: Shown, {revisions}: History, output: Output):
 	...revisions.length > newest ? [shown`and ${revisions.length - newest} older`] : [],
 ], newline);
 
-/** History before and after, `none` where no record is left; the part after is left out while it is not known. */
+/** Formats the release history before and after an action. The second table is omitted until it is known. */
 export const historiesText = async ({before, after}: {readonly before: History; readonly after: History | null}, output: Output): Promise<Shown> => joinShown([
 	words(''),
 	await historyLines(words('Before'), before, output),

@@ -10,32 +10,35 @@ import type {Confirmation, Said} from './confirm.ts';
 
 type How = {readonly output: Output; readonly redactor: Redactor};
 
-/** How a plan of one release, or of several, is shown and confirmed. */
+/** Displays and confirms a plan for one release or a group. */
 export type Offering<P> = {
 	readonly text: (plan: P, how: How) => Shown | Promise<Shown>;
 	readonly json: (plan: P, how: How) => ShownJson;
-	/** Whether there is nothing that could be run. */
+	/** Whether the plan has nothing to run. */
 	readonly isEmpty: (plan: P) => boolean;
-	/** Why it is not run; null when it may be. */
+	/** Returns the error that prevents the plan from running, or null. */
 	readonly whyNot: (plan: P, confirmation: Confirmation | null) => Problem | null;
-	/** Asks whoever sits there. */
+	/** Prompts the user for confirmation. */
 	readonly ask: (context: Context, plan: P) => Promise<Result<null>>;
 };
 
-/** How a plan is made, and what was said of it before. */
+/** The steps that build a plan, and the flags that confirm it. */
 export type Offered<P> = Pick<Said, 'confirmation' | 'dryRun'> & {readonly rehearsal: Steps<P>};
 
-/** A plan with how it went; null while nothing was run. */
+/** `outcome` is null if the plan was not run. */
 type Printed<P> = {readonly plan: P; readonly outcome: ShownJson};
 
-/** Prints a plan with how it went, where JSON is asked for. */
+/** Prints the plan and its outcome if the output format is JSON. */
 export const printAs = <P>({json}: Pick<Offering<P>, 'json'>, {plan, outcome}: Printed<P>, {redactor}: Pick<Session, 'redactor'>, {format, output}: Pick<Context, 'format' | 'output'>): void => {
 	if (format === 'json') {
 		output.json({plan: json(plan, {output, redactor}), outcome});
 	}
 };
 
-/** Makes a plan, shows it and, unless it is only to be shown, gets it confirmed. The plan once it may run; else the exit code, 0 for go and 3 for stop where it is only shown. */
+/**
+ * Builds, prints and confirms a plan. Returns the plan if it may run, or else an exit code. A dry run exits 3 if the
+ * plan is blocked, otherwise 0.
+ */
 export const offerAs = async <P extends {readonly verdict: 'go' | 'stop'}>(offering: Offering<P>, context: Context, session: Session, {rehearsal, confirmation, dryRun}: Offered<P>): Promise<P | ExitCode> => {
 	const {output, format} = context;
 	const rehearsed = await output.drain(rehearsal);

@@ -4,7 +4,10 @@ import type {Context} from '../../command.ts';
 import type {Said} from './confirm.ts';
 import {noTerminal} from './why-not.ts';
 
-/** Opens the session that a command acts in, once it is known that its plan can be confirmed: by a script, or by somebody at a terminal who types `typed`. */
+/**
+ * Opens a session and runs the action, but fails early if neither flags nor a terminal can confirm it. `confirmValue`
+ * is the `--confirm` value that the error suggests.
+ */
 export const openToAct = async (context: Context, said: Pick<Said, 'dryRun' | 'confirmation'>, typed: string, act: (session: Session) => Promise<ExitCode>): Promise<ExitCode> => {
 	const unasked = noTerminal(context, said, typed);
 	if (unasked !== null) {

@@ -20,7 +20,7 @@ import {releaseJson} from '../../output/release.ts';
 import {shownJson, type ShownJson} from '../../output/shown-json.ts';
 import {blameJson} from '../drift/json.ts';
 
-/** A reason against a plan; an `acknowledge` of null cannot be lifted. */
+/** `acknowledge` is null if the blocker cannot be overridden. */
 export const reasonJson = ({code, message, object, acknowledge, acknowledged}: StopReason, output: Output): ShownJson => ({
 	code: output.name(code),
 	message: output.text(message),
@@ -29,7 +29,10 @@ export const reasonJson = ({code, message, object, acknowledge, acknowledged}: S
 	acknowledged,
 });
 
-/** A write of ours; its values go through the redactor as text, since a record's body is no object of the API. */
+/**
+ * A patch that helm-triage applies itself. Its values are redacted as text, because a record body is not a Kubernetes
+ * resource.
+ */
 const patchJson = ({object, operation, changes}: PlannedPatch, {output, redactor}: How): ShownJson => ({
 	object: output.text(object),
 	operation: words(operation),
@@ -86,7 +89,10 @@ const policyJson = (policy: Policy, operation: PolicyOperation, output: Output):
 
 type How = {readonly output: Output; readonly redactor: Redactor};
 
-/** The documented shape of a plan, fields with what stands there and what is wanted, redacted at their place. A `command` is one line for a shell, null for a step of our own; an `acknowledge` of null cannot be lifted. */
+/**
+ * The documented JSON format of a plan. Live and desired values are redacted by field path. A step's `command` is a
+ * shell command line, or null if helm-triage performs the step itself.
+ */
 export const planJson = (plan: Plan, how: How): ShownJson => {
 	const {output} = how;
 	const {action, release, from, to, cluster, digest, verdict, reasons, unavailable, steps, objects, hooks, prunes, method, images, policy, notes, protectedContext} = plan;

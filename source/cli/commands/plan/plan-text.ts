@@ -15,7 +15,7 @@ import {toldLines} from '../../output/told.ts';
 const newline = words('\n');
 const fourSpaces = repeatShown(words(' '), 4);
 
-/** Columns that a plan is wrapped to: as wide as can be read. */
+/** The width is capped because longer lines are hard to read. */
 export const planWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
 
 const section = (title: Shown, lines: readonly Shown[]): Shown => joinShown([title, ...lines], newline);
@@ -27,7 +27,7 @@ const reasonLines = ({code, message, object, acknowledge, acknowledged}: StopRea
 	return [
 		shown`  ${acknowledged ? shown`${head} (acknowledged)` : head}`,
 		...indent(wrap(output.text(message), planWidth(output) - 4), fourSpaces),
-		...acknowledge === null || acknowledged ? [] : [shown`    --acknowledge ${output.name(acknowledge)} accepts it.`],
+		...acknowledge === null || acknowledged ? [] : [shown`    Override with --acknowledge ${output.name(acknowledge)}`],
 	];
 };
 
@@ -36,13 +36,13 @@ type How = {readonly output: Output; readonly redactor: Redactor};
 const objectLines = (objects: readonly PlannedObject[], {output, redactor}: How): readonly Shown[] => objects
 	.filter(({change, fields}) => change !== 'same' || fields.length > 0)
 	.flatMap(object => [
-		...bullet(shown`${words(object.refusal === null ? object.change : 'refused')} ${output.text(object.address)} (${output.text(object.why)})`, output),
+		...bullet(shown`${words(object.refusal === null ? object.change : 'rejected')} ${output.text(object.address)} (${output.text(object.why)})`, output),
 		...indent(toldLines(tellFields(object, redactor), output), words('  ')),
 	]);
 
 const policyLine = (policy: Policy, plan: Plan, output: Output): readonly Shown[] => bullet(output.line(tellPolicy(policy, plan)), output);
 
-/** What a write of ours changes, a line for each field of the record. */
+/** Formats a patch with one entry per changed field. */
 const patchLines = ({object, operation, changes}: PlannedPatch, {output, redactor}: How): readonly Shown[] => [
 	shown`     ${words(operation)} ${output.text(object)}`,
 	...changes.flatMap(change => {
@@ -62,7 +62,7 @@ const stepLines = ({title, command, patch, effect, reverse}: PlanStep, index: nu
 	...indent(wrap(shown`undo: ${output.text(reverse)}`, planWidth(output) - 5), repeatShown(words(' '), 5)),
 ];
 
-/** The plan as text, with where it acts in its first line. Commands stand on lines of their own and are never wrapped. */
+/** The first line names the target cluster. Each command gets its own unwrapped line so that it can be copied. */
 export const planText = (plan: Plan, title: string, how: How): Shown => {
 	const {output} = how;
 	const {policy, verdict, digest, reasons, unavailable, steps, objects, hooks, prunes, notes, where} = plan;
@@ -73,11 +73,11 @@ export const planText = (plan: Plan, title: string, how: How): Shown => {
 			output.colour ? paint(head, verdict === 'go' ? 'good' : 'bad') : head,
 			shown`digest ${sliceShown(output.name(digest), 0, shortestDigest)}`,
 		], newline),
-		...reasons.length === 0 ? [] : [section(words(verdict === 'go' ? 'Acknowledged' : 'Why it stops'), reasons.flatMap(reason => reasonLines(reason, output)))],
-		...policy === null && objects.length === 0 ? [] : [section(objects.length === 0 ? words('Objects: none') : shown`Objects: ${output.line(tellPlanned(objects))}`, objectLines(objects, how))],
-		...policy === null ? [] : [section(words('Hooks that run'), (hooks.length === 0 ? [words('none')] : hooks.map(hook => output.text(hook))).map(hook => shown`  ${hook}`))],
-		...prunes.length === 0 ? [] : [section(words('Records that go'), prunes.map(({name}) => shown`  ${output.name(name)}`))],
-		...policy === null ? [] : [section(words('How Helm runs'), policyLine(policy, plan, output))],
+		...reasons.length === 0 ? [] : [section(words(verdict === 'go' ? 'Acknowledged' : 'Blockers'), reasons.flatMap(reason => reasonLines(reason, output)))],
+		...policy === null && objects.length === 0 ? [] : [section(objects.length === 0 ? words('Resources: none') : shown`Resources: ${output.line(tellPlanned(objects))}`, objectLines(objects, how))],
+		...policy === null ? [] : [section(words('Hooks to run'), (hooks.length === 0 ? [words('none')] : hooks.map(hook => output.text(hook))).map(hook => shown`  ${hook}`))],
+		...prunes.length === 0 ? [] : [section(words('Release records to delete'), prunes.map(({name}) => shown`  ${output.name(name)}`))],
+		...policy === null ? [] : [section(words('Helm settings'), policyLine(policy, plan, output))],
 		...steps.length === 0 ? [] : [section(words('Steps'), steps.flatMap((step, index) => stepLines(step, index, how)))],
 		...notes.length === 0 ? [] : [section(words('Note'), notes.flatMap(note => bullet(output.text(note), output)))],
 		...unavailable === null ? [] : [joinShown(wrap(output.text(unavailable.message), planWidth(output)), newline)],

@@ -19,12 +19,15 @@ const offerText = ({fix, title, risk, evidence, effect, command, needs}: RepairO
 		shown`${output.text(title)} (${output.name(fix)}, risk ${words(risk)})`,
 		...command === null ? [] : [shown`    ${output.command(quoteCommand(command))}`],
 		...needs === null ? [] : lines(shown`needs: ${output.text(needs)}`),
-		...evidence.flatMap(one => lines(shown`seen: ${output.text(one)}`)),
+		...evidence.flatMap(one => lines(shown`evidence: ${output.text(one)}`)),
 		...lines(output.text(effect)),
 	], words('\n'));
 };
 
-/** The documented shape of one thing that can be repaired; `command` is one line for a shell, or null and `needs` says what is missing. */
+/**
+ * The documented JSON format of a repair option. `command` is a shell command line; if it is null, `needs` explains
+ * what is missing.
+ */
 const offerJson = ({fix, title, risk, evidence, effect, command, needs}: RepairOffer, output: Output): ShownJson => ({
 	fix: output.name(fix),
 	title: output.text(title),
@@ -35,7 +38,7 @@ const offerJson = ({fix, title, risk, evidence, effect, command, needs}: RepairO
 	needs: needs === null ? null : output.text(needs),
 });
 
-/** Lists what can be repaired, and changes nothing. Exits 3 where there is something. */
+/** Lists the available repairs without changing anything. Exits 3 if there are any. */
 export const showRepairs = async ({output, open, format, signal}: Context, {namespace, name}: NamedRelease): Promise<ExitCode> => {
 	const session = await open();
 	if (!session.ok) {
@@ -52,7 +55,7 @@ export const showRepairs = async ({output, open, format, signal}: Context, {name
 		output.json({release: releaseJson(release, output), repairs: offers.map(offer => offerJson(offer, output))});
 	} else {
 		output.print(offers.length === 0
-			? shown`${releaseWords(release, output)}: nothing in its records can be repaired here. helm-triage triage says how the release stands.`
+			? shown`${releaseWords(release, output)}: no repairs are available for its release records. Run \`helm-triage triage\` to diagnose the release.`
 			: joinShown([releaseWords(release, output), ...offers.map(offer => offerText(offer, output))], words('\n\n')));
 	}
 

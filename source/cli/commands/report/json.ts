@@ -60,7 +60,10 @@ const actJson = (act: ReportedAct, output: Output): ShownJson => {
 	};
 };
 
-/** The documented shape of `report -o json`. `result` of an act is null while no end of it was written; `seen` and `before` are null where its backup no longer says so. `now` and `after` are the release as it is. */
+/**
+ * The documented format of `report -o json`. In `acts` (the audit entries), `result` is null if none was recorded, and
+ * `seen` (the diagnosis) and `before` are null if the backup lacks them. `now` and `after` describe the current state.
+ */
 export const reportJson = ({release, cluster, acts, older, now, after, left}: Report, output: Output): ShownJson => ({
 	format: words('helm-triage/report/v1'),
 	release: releaseJson(release, output),
