@@ -1,4 +1,4 @@
-/** The world of a cluster, with every adapter that it needs: a start that looks at a cluster loads them as one piece. */
+/** Wires up the cluster backend. Its adapters are loaded together, and only when a cluster is used. */
 import {createKubernetesCluster} from './adapters/kubernetes/cluster.ts';
 import {connect} from './adapters/kubernetes/connection.ts';
 import {createHelmKubeconfig} from './adapters/kubernetes/helm-kubeconfig.ts';
@@ -15,14 +15,13 @@ import {ok, type Result} from './core/problem/problem.ts';
 import type {TerminalSharing} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 
-/** What `--driver` means, as of a cluster: the worlds of files ask it in the seldom case that it is given. */
+/** Re-exported for the file backends, which load it only if `--driver` is given. */
 export {resolveDriver} from './adapters/kubernetes/driver.ts';
 
 /**
-The world of a cluster: what the kubeconfig and the options say, with nothing asked yet. Helm's adapter is loaded when Helm is first needed.
-
-Problems: `driver-unsupported`, `kubeconfig-invalid`, and those of a credential plugin.
-*/
+ * Creates the cluster backend without contacting the API server. The Helm adapter is loaded on first use.
+ * Errors: `driver-unsupported`, `kubeconfig-invalid` and credential plugin errors.
+ */
 export const clusterWorld = async (options: SessionOptions, {clock, files, redactor, trace}: Base): Promise<Result<World>> => {
 	const {environment, requestTimeout} = options;
 	const place = resolvePlace(options, environment);
@@ -49,7 +48,7 @@ export const clusterWorld = async (options: SessionOptions, {clock, files, redac
 		onExchange: trace === null
 			? null
 			: ({method, url, status, ms, bytes}) => {
-				trace(`${method} ${url}`, status === null ? `no answer in ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`);
+				trace(`${method} ${url}`, status === null ? `no response after ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`);
 			},
 		sleep: null,
 	});

@@ -1,22 +1,23 @@
-/** The config file of a session. Apart, since `decode` has nothing to configure and starts without it. */
+/** Config loading is a separate module so that `decode`, which needs no config, starts faster. */
 import {baseOf, type Base} from './composition-local.ts';
 import {noConfig, type Config} from './core/config/types.ts';
 import {fail, ok, type Problem, type Result} from './core/problem/problem.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 
-/** Bytes of a config file that are read at most; one of a large team has a few thousand. */
+/** Even a large team's config file is only a few kilobytes. */
 const maxConfigBytes = 256 * 1024;
 
-/** A config file that cannot be used is a problem of the same kind, whatever stands in the way. */
+/** Reports every read error other than an interruption as `config-invalid`. */
 const unusable = ({code, message}: Problem, named: boolean): Result<Config> => code === 'interrupted'
 	? fail(code, message)
-	: fail('config-invalid', message, named ? 'Name another file with --config, or leave it out.' : 'This is where the config file is looked for. Mend it, move it away, or name another with --config.');
+	: fail('config-invalid', message, named ? 'Pass another file to --config, or remove the flag.' : 'This is the default config file. Fix it, remove it, or choose another with --config.');
 
 /**
-The config file that was named, else the one of the XDG config folder, where there is one. The demo is the same everywhere, and reads none that was not named.
-
-Problem `config-invalid`: it cannot be read, is not there although it was named, or has faults, each told with its line and column.
-*/
+ * Loads the `--config` file, or the default XDG config file if it exists. The demo ignores the default file, so that it
+ * behaves the same everywhere.
+ * Returns `config-invalid` if the file is unreadable, was requested but is missing, or has errors (reported with line
+ * and column).
+ */
 export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'>, {files, configFile}: Pick<Base, 'files' | 'configFile'>): Promise<Result<Config>> => {
 	const {config: named, demo} = options;
 	if (named === null && demo) {
@@ -24,7 +25,7 @@ export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'
 	}
 
 	if (named === '-') {
-		return fail('config-invalid', 'The config file cannot be standard input.', 'Name a file with --config.');
+		return fail('config-invalid', 'The config file cannot be standard input.', 'Pass a file path to --config.');
 	}
 
 	const file = named ?? configFile;
@@ -37,5 +38,5 @@ export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'
 	return configOf(read.value, file);
 };
 
-/** The config alone, for what needs no world. Problem: `config-invalid`. */
+/** Loads the config for commands that need no backend. Error: `config-invalid`. */
 export const composeConfig = async (options: SessionOptions): Promise<Result<Config>> => loadConfig(options, baseOf(options));

@@ -1,4 +1,4 @@
-/** The worlds that are read from files, the demo among them, with every adapter that they need. */
+/** Wires up the file-based backends, including the demo. */
 import {demoFolder} from './adapters/directory/demo-folder.ts';
 import {filterDriver} from './adapters/directory/filter-driver.ts';
 import {openDirectory} from './adapters/directory/open.ts';
@@ -11,10 +11,13 @@ import type {LedgerStore} from './ports/ledger-store.ts';
 import type {Session} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 
-/** Bytes of one file of a folder that are read at most; a dump of a whole cluster's records stays below. */
+/** Large enough for a dump of all release records in a cluster. */
 const maxFileBytes = 256 * 1024 * 1024;
 
-/** `--driver` where records of both kinds are at hand: null keeps both, whatever `HELM_DRIVER` says of some cluster. */
+/**
+ * Without `--driver`, both Secrets and ConfigMaps are read. `HELM_DRIVER` is ignored because it describes a cluster,
+ * not these files.
+ */
 const filterOf = async ({driver}: SessionOptions): Promise<Result<Session['driver']>> => {
 	if (driver === null) {
 		return ok(null);
@@ -26,7 +29,7 @@ const filterOf = async ({driver}: SessionOptions): Promise<Result<Session['drive
 
 const filtered = (store: LedgerStore, driver: Session['driver']): LedgerStore => driver === null ? store : filterDriver(store, driver);
 
-/** What lies at a path, and the driver that its records are narrowed to. Problems: `driver-unsupported`, `not-found`, `input-unreadable`. */
+/** Errors: `driver-unsupported`, `not-found`, `input-unreadable`. */
 const openPath = async (path: string, options: SessionOptions, {files}: Base) => {
 	const driver = await filterOf(options);
 	if (!driver.ok) {
@@ -37,7 +40,10 @@ const openPath = async (path: string, options: SessionOptions, {files}: Base) =>
 	return opened.ok ? ok({...opened.value, driver: driver.value}) : opened;
 };
 
-/** What a folder, a file or standard input holds, read-only. Problems: `driver-unsupported`, `not-found`, `input-unreadable`. */
+/**
+ * Opens a directory, file or standard input as a read-only backend. Errors: `driver-unsupported`, `not-found`,
+ * `input-unreadable`.
+ */
 export const folderWorld = async (path: string, options: SessionOptions, base: Base): Promise<Result<World>> => {
 	const opened = await openPath(path, options, base);
 	if (!opened.ok) {
@@ -67,7 +73,10 @@ export const folderWorld = async (path: string, options: SessionOptions, base: B
 	});
 };
 
-/** A recorded cluster that lives on in memory, and what is behind its session. Problems: `driver-unsupported`, `not-found`, `input-unreadable`. */
+/**
+ * Loads a recorded cluster into a writable in-memory backend, and also returns its state. Errors: `driver-unsupported`,
+ * `not-found`, `input-unreadable`.
+ */
 export const liveScenario = async (path: string, options: SessionOptions, base: Base) => {
 	const opened = await openPath(path, options, base);
 	if (!opened.ok) {
@@ -76,7 +85,7 @@ export const liveScenario = async (path: string, options: SessionOptions, base: 
 
 	const {driver, recording} = opened.value;
 	if (recording === null) {
-		return fail('input-unreadable', `${path} has no scenario.json: it is no recorded cluster.`, 'Open it with --from.');
+		return fail('input-unreadable', `${path} is not a cluster recording: scenario.json is missing.`, 'Open it with --from.');
 	}
 
 	const scenario = await recording.load(new AbortController().signal);
@@ -102,13 +111,12 @@ export const liveScenario = async (path: string, options: SessionOptions, base: 
 		cluster: memory.cluster,
 		helm: memory.helm,
 		clock: memory.clock,
-		// A demo writes nothing to the disk; what is to be read lies there.
+		// The demo reads input files from disk but writes only to memory.
 		files: {...memory.files, readInput: base.files.readInput},
 	};
 	return ok({world, memory});
 };
 
-/** The recorded cluster of the demo. */
 export const demoWorld = async (options: SessionOptions, base: Base): Promise<Result<World>> => {
 	const live = await liveScenario(demoFolder(), options, base);
 	return live.ok ? ok(live.value.world) : live;

@@ -1,5 +1,4 @@
-/** What the worlds have in common: what each gives to its session. It knows no adapter. */
 import type {Session} from './ports/session.ts';
 
-/** What a world gives to its session. */
+/** The parts of a session that depend on its data source: a cluster, files or the demo. */
 export type World = Pick<Session, 'world' | 'place' | 'driver' | 'store' | 'writer' | 'objects' | 'cluster' | 'helm' | 'terminal' | 'clock' | 'files'>;

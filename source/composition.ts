@@ -1,4 +1,4 @@
-/** From options to the session of one world. What knows the adapters of a world is loaded when that world is chosen. */
+/** Builds a session from its options. Only the selected backend's adapters are loaded. */
 import {loadConfig} from './composition-config.ts';
 import {baseOf, type Base} from './composition-local.ts';
 import type {World} from './composition-world.ts';
@@ -18,7 +18,7 @@ const traced = async (base: Base, options: SessionOptions): Promise<Result<Base>
 	return trace.ok ? ok({...base, trace: trace.value}) : trace;
 };
 
-/** How another run of helm-triage is told to look at the same place. */
+/** Returns the flags that point another helm-triage command at the same cluster or files. */
 const ownFlags = ({demo, from, kubeconfig, driver, asUser = null, asGroups = []}: SessionOptions, {context}: Session['place']): readonly string[] => [
 	...demo ? ['--demo'] : [],
 	...from === null ? [] : [`--from=${from}`],
@@ -29,7 +29,7 @@ const ownFlags = ({demo, from, kubeconfig, driver, asUser = null, asGroups = []}
 	...driver === null ? [] : [`--driver=${driver}`],
 ];
 
-/** Joins a world and the rest of the options. Without a way to write, the session is read-only, whatever the options say. */
+/** A session on the file backend is always read-only, regardless of the options. */
 const sessionOf = async (world: World, options: SessionOptions, {redactor, trace}: Base, config: Config): Promise<Session> => {
 	const session: Session = {
 		...world,
@@ -45,7 +45,7 @@ const sessionOf = async (world: World, options: SessionOptions, {redactor, trace
 		config,
 		ownFlags: ownFlags(options, world.place),
 	};
-	// Names that commands hold are never replaced, also where a Secret happens to hold the same word.
+	// These names appear in suggested commands, so they are never redacted, even if they equal a Secret value.
 	for (const name of [world.place.context, world.place.namespace]) {
 		redactor.keep(name ?? '');
 	}
@@ -76,13 +76,13 @@ const worldOf = async (options: SessionOptions, base: Base): Promise<Result<Worl
 };
 
 /**
-Makes the session that the options ask for: the demo, a folder or file, or the cluster.
-
-Problems: `usage` (options that exclude each other, a trace that cannot be written), `config-invalid`, `driver-unsupported`, `not-found` and `input-unreadable` (`--from`), `kubeconfig-invalid`, and those of a credential plugin. Nothing is asked of a cluster yet.
-*/
+ * Creates a session for the demo, files or a cluster, without contacting the API server.
+ * Errors: `usage` (conflicting options or an unwritable trace file), `config-invalid`, `driver-unsupported`,
+ * `not-found` and `input-unreadable` (`--from`), `kubeconfig-invalid` and credential plugin errors.
+ */
 export const compose = async (options: SessionOptions): Promise<Result<Session>> => {
 	if (options.demo && options.from !== null) {
-		return fail('usage', '--demo and --from exclude each other: the demo brings its own cluster.', 'Leave one of them out.');
+		return fail('usage', '--demo and --from cannot be used together.', 'Remove one of the flags.');
 	}
 
 	const plain = baseOf(options);
@@ -101,10 +101,9 @@ export const compose = async (options: SessionOptions): Promise<Result<Session>>
 };
 
 /**
-Opens a recorded cluster as the demo's is opened, and gives the world behind its session too: journal and backups to look at, records for somebody else's writes.
-
-`clock` is what time passes by. Fingerprints are the demo's where the options say that it is one. Problems as of `compose`.
-*/
+ * Opens a recorded cluster like the demo. Also returns the in-memory state, so that callers can inspect the journal and
+ * backups or simulate concurrent writes. Errors are those of `createSession`.
+ */
 export const openScenario = async (path: string, options: SessionOptions, clock: Clock) => {
 	const base = baseOf(options);
 	const config = await loadConfig(options, base);

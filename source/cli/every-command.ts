@@ -24,5 +24,4 @@ export const allCommands: Registry = {
 	version: async () => versionCommand,
 };
 
-/** Runs a command line with all commands at hand. */
 export const runEvery = async (line: readonly string[], host: Host, worlds: Worlds): Promise<ExitCode> => run(line, host, worlds, allCommands);

@@ -7,7 +7,7 @@ const asksVersion = (line: readonly string[]): boolean => {
 	return line.slice(0, end === -1 ? undefined : end).includes('--version');
 };
 
-/** Runs a command line and gives its exit code. `--version` is answered before anything else is loaded. */
+/** Runs the CLI and returns its exit code. `--version` is handled before other modules are loaded. */
 export const main = async (line: readonly string[], host: Host = processHost()): Promise<ExitCode> => {
 	if (asksVersion(line)) {
 		host.stdout.write(`${version}\n`);

@@ -14,8 +14,8 @@ const flagsHint = '`helm-triage help` lists the flags.';
 
 const noTerminal: Problem = {
 	code: 'no-terminal',
-	message: 'The terminal interface needs a terminal for input and output.',
-	hint: '`helm-triage list` prints the releases anywhere; `helm-triage help` lists all commands.',
+	message: 'The interactive UI requires a terminal for input and output.',
+	hint: 'Run `helm-triage list` to print the releases, or `helm-triage help` to see all commands.',
 };
 
 /** `lookup` explains why the name could not be opened as a release either. */
@@ -26,7 +26,7 @@ export const unknownCommand = (name: string, commands: readonly string[], lookup
 		hints.push(lookup.code === 'not-found' ? lookup.message : `Could not look for a release with that name: ${lookup.message}`, lookup.hint ?? '');
 	}
 
-	return fail('usage', `There is no command "${name}".`, hints.join('\n').trim()).problem;
+	return fail('usage', `Unknown command "${name}".`, hints.join('\n').trim()).problem;
 };
 
 const hasTerminal = ({host}: Run): boolean => host.stdinIsTerminal && host.stdout.isTerminal;

@@ -1,6 +1,6 @@
 import type {Command} from './command.ts';
 
-/** The commands that a program has, by name, each loaded when it is asked for. */
+/** Lazy command loaders, keyed by command name. */
 export type Registry = Readonly<Record<string, () => Promise<Command>>>;
 
 /** Helm's short command names. */
@@ -15,5 +15,5 @@ export const loadCommand = async (commands: Registry, word: string): Promise<Com
 	return Object.hasOwn(commands, name) ? commands[name]!() : null;
 };
 
-/** Loads all of them, for the help text and the readme's table. */
+/** Loads every command, to generate help and documentation. */
 export const loadCommands = async (commands: Registry): Promise<readonly Command[]> => Promise.all(Object.values(commands).map(async load => load()));

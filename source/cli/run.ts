@@ -12,13 +12,15 @@ import {beforeSeparator, splitCommand} from './parse/parse-flags.ts';
 import {commandNames, loadCommand, loadCommands, type Registry} from './registry.ts';
 import {commandUsage, usage} from './usage.ts';
 
-/** Redacts what is said before there is a session, such as a flag with a token in it. */
+/** Redacts output printed before a session exists, such as an invalid flag that contains a token. */
 const ownRedactor = (): Redactor => {
 	const key = crypto.getRandomValues(new Uint8Array(32));
 	return createRedactor(key);
 };
 
-/** Runs one command line by the commands that there are, and gives its exit code. What went wrong is said on standard error, a fault of our own too. */
+/**
+ * Runs a command line and returns its exit code. All errors, including internal ones, are reported on standard error.
+ */
 export const run = async (line: readonly string[], host: Host, worlds: Worlds, commands: Registry): Promise<ExitCode> => {
 	const refused = line.some(token => token === '--no-color' || token === '--no-color=true');
 	const colour = wantsColour({isTerminal: host.stdout.isTerminal, refused, environment: host.environment});

@@ -3,7 +3,6 @@ import {wrap} from '../core/text/wrap.ts';
 import type {Command, Flag} from './command.ts';
 import {globalFlags, outputFlag} from './parse/global-flags.ts';
 
-/** What each exit code means, in the order of its number. */
 export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 	[0, 'Success (list and history: whatever state the releases are in)'],
 	[1, 'Internal error in helm-triage'],
@@ -18,7 +17,7 @@ export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 	[130, 'Interrupted or not confirmed'],
 ];
 
-/** Every flag that a command takes: its own, its output formats, and those of every command. */
+/** Returns a command's own flags, its output flag and the global flags. */
 export const flagsOf = (command: Command): readonly Flag[] => [...command.flags, ...(command.outputs.length > 1 ? [outputFlag(command.outputs)] : []), ...globalFlags];
 
 const valueWords = ({value, bare}: Flag): string => value === null ? '' : (bare === null ? ` ${value}` : `[=${value}]`);

@@ -3,7 +3,7 @@ import type {Command} from './command.ts';
 import {yes} from '../core/command/flags.ts';
 import {expectWords} from './parse/words.ts';
 
-/** The version of this program. A constant, so that `--version` reads no file; a test holds it equal to `package.json`. */
+/** A constant, so that `--version` reads no file. A test checks that it matches `package.json`. */
 export const version = '0.1.0';
 
 export const versionCommand: Command = {

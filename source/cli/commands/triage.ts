@@ -11,7 +11,6 @@ import {releaseNamed} from '../parse/release-named.ts';
 import {triageJson} from './triage/json.ts';
 import {triageText} from './triage/text.ts';
 
-/** `triage`: what to do about a release. Exits 3 when there is a finding above `info`. */
 export const triage: Command = {
 	name: 'triage',
 	summary: 'Diagnose a release and recommend what to do',
@@ -30,7 +29,7 @@ export const triage: Command = {
 	},
 };
 
-/** Reads the log that `--log` names, from this machine whatever world is open; its secrets are hidden with the session's own. */
+/** Reads the `--log` file from the local disk, whatever the backend, and redacts it with the session's redactor. */
 const readLog = async (session: Session, files: LocalSession | null, {flags, output, signal}: Context): Promise<Result<LogFacts | null>> => {
 	const path = flags.text('log');
 	if (path === null || files === null) {
@@ -43,7 +42,7 @@ const readLog = async (session: Session, files: LocalSession | null, {flags, out
 
 const triageOne = async ({namespace, name}: NamedRelease, context: Context): Promise<ExitCode> => {
 	const {flags, output, open, openLocal, format, signal} = context;
-	// Before the world: output hides what the redactor of the session opened last knows
+	// Open the local session first, because output uses the redactor of the session opened last.
 	const files = flags.given('log') ? await openLocal() : null;
 	const session = await open();
 

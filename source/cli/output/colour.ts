@@ -1,6 +1,6 @@
 import type {Shown} from '../../core/text/shown.ts';
 
-/** What a colour means; which one it is stands here alone. */
+/** A semantic color, mapped to ANSI codes only in this module. */
 export type Tone = 'plain' | 'good' | 'attention' | 'bad' | 'progress' | 'quiet' | 'strong';
 
 const codes: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>> = {
@@ -12,12 +12,12 @@ const codes: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>>
 	strong: ['1', '22'],
 };
 
-/** Colours a text that is shown already; the text always says the same without it. */
+/** Colors sanitized text. Color must never be the only carrier of meaning. */
 export const paint = (text: Shown, tone: Tone): Shown => tone === 'plain' || text === ''
 	? text
 	: `\u{1B}[${codes[tone][0]}m${text}\u{1B}[${codes[tone][1]}m` as Shown;
 
-/** Whether colours are wanted: on a terminal that knows them, unless `--no-color` or `NO_COLOR` says no (any value but an empty one, as no-color.org asks). */
+/** Color requires a capable terminal, and is disabled by `--no-color` or a non-empty `NO_COLOR` (see no-color.org). */
 export const wantsColour = ({isTerminal, refused, environment}: {
 	readonly isTerminal: boolean;
 	readonly refused: boolean;

@@ -4,16 +4,14 @@ import type {Output} from './output.ts';
 import type {ShownJson} from './shown-json.ts';
 
 const reactions: Readonly<Record<HelmReaction, Shown>> = {
-	skips: words('Helm skips this record without a word.'),
+	skips: words('Helm silently skips this record.'),
 	panics: words('Helm crashes on this record.'),
-	refuses: words('Helm refuses this record with an error.'),
-	reads: words('Helm reads this record.'),
+	refuses: words('Helm rejects this record with an error.'),
+	reads: words('Helm can read this record.'),
 };
 
-/** What Helm does with a record of this fault, as one sentence. */
 export const reactionWords = (fault: Fault): Shown => reactions[fault.helm];
 
-/** A fault in JSON: `{code,layer,offset,message,hint}`; null for none. */
 export const faultJson = (fault: Fault | null, {text}: Output): ShownJson => fault === null
 	? null
 	: {
@@ -24,7 +22,7 @@ export const faultJson = (fault: Fault | null, {text}: Output): ShownJson => fau
 		hint: text(fault.hint),
 	};
 
-/** A fault in a few words for one cell: `bad-base64 at byte 12 of base64`. */
+/** Formats a decode error briefly enough for a table cell. */
 export const faultCell = ({code, layer, offset}: Fault): Shown => offset === null
 	? shown`${words(code)} in layer ${words(layer)}`
 	: shown`${words(code)} at byte ${offset} of layer ${words(layer)}`;

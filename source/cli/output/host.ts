@@ -1,29 +1,31 @@
 import process from 'node:process';
 
-/** One stream that we write to. */
 export type Sink = {
 	readonly write: (text: string) => void;
 	readonly isTerminal: boolean;
-	/** Columns of the terminal now; null when it is none, or does not know. */
+	/** The current terminal width, or null if it is unknown or the stream is not a terminal. */
 	readonly columns: () => number | null;
 };
 
-/** Why a run is stopped from outside: Ctrl-C, or a reader of our output that has gone (as `head` does). */
+/** `interrupted` is Ctrl-C. `closed` means that the reader of our output exited, as `head` does. */
 export type StopReason = 'interrupted' | 'closed';
 
-/** What a run of the command line needs of the process, so that tests give their own. */
+/** The process facilities that the CLI uses, so that tests can supply their own. */
 export type Host = {
 	readonly stdout: Sink;
 	readonly stderr: Sink;
 	readonly stdinIsTerminal: boolean;
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	/** The next line that is typed; null at the end of the input. */
+	/** Reads the next line of input, or null at the end of input. */
 	readonly readLine: (signal: AbortSignal) => Promise<string | null>;
-	/** Calls back at most once for each reason; gives what takes the handlers away. A second Ctrl-C ends the process as if nobody listened. */
+	/**
+	 * Calls `stop` at most once per reason, and returns an unsubscribe function. A second Ctrl-C terminates the
+	 * process.
+	 */
 	readonly onStop: (stop: (reason: StopReason) => void) => () => void;
-	/** Calls back for an error that nobody caught, and ends the process with the code that it gives; gives what takes the handler away. */
+	/** Calls `report` on an uncaught error and exits with the code it returns. Returns an unsubscribe function. */
 	readonly onCrash: (report: (error: unknown) => number) => () => void;
-	/** Calls back after so many milliseconds, without keeping the process alive; gives what cancels it. */
+	/** Starts a timer that does not keep the process alive. Returns a function that cancels it. */
 	readonly after: (milliseconds: number, action: () => void) => () => void;
 };
 
@@ -31,12 +33,12 @@ const sinkOf = (stream: NodeJS.WriteStream): Sink => ({
 	write(text) {
 		stream.write(text);
 	},
-	// Undefined where the stream is a file or a pipe, whatever its type says.
+	// Despite its type, `isTTY` is undefined for files and pipes.
 	isTerminal: stream.isTTY,
 	columns: () => stream.isTTY && stream.columns > 0 ? stream.columns : null,
 });
 
-/** Reads one line from a terminal in its cooked mode, where the terminal itself does the editing. */
+/** Reads one line in cooked mode, where the terminal handles line editing. */
 const readLine = async (signal: AbortSignal): Promise<string | null> => new Promise(resolve => {
 	const {stdin} = process;
 	let text = '';
@@ -92,7 +94,7 @@ const onStop = (stop: (reason: StopReason) => void): (() => void) => {
 
 const onCrash = (report: (error: unknown) => number): (() => void) => {
 	const crashed = (error: unknown): void => {
-		// Nobody knows what is broken after an error that nobody caught, so nothing may run on.
+		// The process state is unknown after an uncaught error, so exit immediately.
 		// eslint-disable-next-line unicorn/no-process-exit
 		process.exit(report(error));
 	};
@@ -103,11 +105,11 @@ const onCrash = (report: (error: unknown) => number): (() => void) => {
 	};
 };
 
-/** The real process. Its output streams keep their error handlers to the end: a reader may go while the last bytes are written. */
+/** Stream error handlers are never removed, because the pipe can close while the last bytes are being written. */
 export const processHost = (): Host => ({
 	stdout: sinkOf(process.stdout),
 	stderr: sinkOf(process.stderr),
-	// Looked at when it matters: Node makes the stream for it.
+	// This is a getter because Node creates the stdin stream on first access.
 	get stdinIsTerminal() {
 		return process.stdin.isTTY;
 	},

@@ -7,38 +7,48 @@ import type {Host} from './host.ts';
 import {createProgress} from './progress.ts';
 import {printJson, type ShownJson} from './shown-json.ts';
 
-/** The one writer of the command line. It takes nothing but `Shown`; data goes to standard output, everything else to standard error. */
+/**
+ * Writes all CLI output, and only prints `SafeText`. Data goes to standard output, everything else to standard error.
+ */
 export type Output = {
-	/** Data, redacted; line breaks stay. */
+	/** Redacts text, keeping line breaks. */
 	readonly text: (data: string) => Shown;
-	/** Data for one line: each run of white space becomes one space. */
+	/** Redacts text and collapses its whitespace to a single line. */
 	readonly line: (data: string) => Shown;
-	/** The name of an object, a namespace or a release. Never replaced where it is a name that Kubernetes allows, even if a Secret holds the same word. */
+	/**
+	 * Sanitizes a resource, namespace or release name. A valid Kubernetes name is never redacted, even if it equals a
+	 * Secret value.
+	 */
 	readonly name: (data: string) => Shown;
-	/** A command to run. It holds names and flags of ours alone, and a name that was replaced would make it another command. */
+	/**
+	 * Sanitizes a suggested command without redacting it. It contains only names and our flags, and redacting a name
+	 * would change the command.
+	 */
 	readonly command: (data: string) => Shown;
 	/** Writes to standard output, with a line break at the end. */
 	readonly print: (text: Shown) => void;
 	readonly json: (value: ShownJson) => void;
-	/** A remark on standard error: `helm-triage: …`. */
+	/** Writes a notice to standard error, prefixed with `helm-triage: `. */
 	readonly remark: (text: Shown) => void;
-	/** Says what went wrong and what to do, on standard error; gives the exit code that it means. */
+	/** Writes an error and its hint to standard error, and returns the matching exit code. */
 	readonly problem: (problem: Problem) => ExitCode;
-	/** Runs a use case to its end and shows its progress. */
+	/** Runs an operation to completion while showing its progress. */
 	readonly drain: <T>(steps: Steps<T>) => Promise<Result<T>>;
 	/** Whether standard output is a terminal. */
 	readonly isTerminal: boolean;
-	/** Its columns; null when it is none. */
+	/** The terminal width, or null if standard output is not a terminal. */
 	readonly columns: number | null;
 	readonly colour: boolean;
 	/** Redacts with the session's redactor from now on. */
 	readonly redactWith: (redactor: Redactor) => void;
 };
 
-/** Names that Kubernetes accepts for namespaces and objects (RFC 1123 subdomain); no token or connection string has this form at this length. */
+/**
+ * Matches an RFC 1123 subdomain, the format of Kubernetes names. Tokens and connection strings are not expected to
+ * match it.
+ */
 const isName = (text: string): boolean => text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/v.test(text);
 
-/** Makes the writer for one run. */
 export const createOutput = (host: Host, redactor: Redactor, colour: boolean): Output => {
 	const progress = createProgress(host);
 	let current = redactor;

@@ -2,21 +2,20 @@ import {joinShown, words, type Shown} from '../../core/text/shown.ts';
 import {headOf} from '../../core/text/width.ts';
 import type {Host} from './host.ts';
 
-/** A line that says what is going on, on a terminal's standard error alone. */
+/** A progress line on standard error. */
 export type Progress = {
-	/** Says what is done now; nothing is drawn before half a second has passed. */
+	/** Updates the progress. Nothing is drawn for the first half second. */
 	readonly say: (what: Shown, done: number, total: number | null) => void;
-	/** Takes the line away, before anything else is written and at the end. */
+	/** Erases the line. Call this before writing other output, and when finished. */
 	readonly clear: () => void;
 };
 
-/** Milliseconds that work may take before a line about it helps more than it disturbs. */
+/** Avoids flicker for operations that finish quickly. */
 const patience = 500;
 
-/** Erases the line under the cursor and goes to its start. */
 const erase = '\r\u{1B}[2K';
 
-/** Makes the line of progress. Where standard error is no terminal it says nothing, so that logs stay clean. */
+/** Prints nothing unless standard error is a terminal, so that logs stay clean. */
 export const createProgress = (host: Host): Progress => {
 	let isPatient = true;
 	let isDrawn = false;

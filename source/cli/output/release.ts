@@ -3,7 +3,6 @@ import {joinShown, words, type Shown} from '../../core/text/shown.ts';
 import type {Output} from './output.ts';
 import type {ShownJson} from './shown-json.ts';
 
-/** A release in JSON: `{namespace,name,revision,driver}`. */
 export const releaseJson = ({namespace, name, revision, driver}: ReleaseReference, output: Output): ShownJson => ({
 	namespace: namespace === null ? null : output.name(namespace),
 	name: output.name(name),
@@ -11,7 +10,7 @@ export const releaseJson = ({namespace, name, revision, driver}: ReleaseReferenc
 	driver: words(driver),
 });
 
-/** A release as people name it: `NAMESPACE/NAME`. */
+/** Formats a release as `NAMESPACE/NAME`. */
 export const releaseWords = ({namespace, name}: {readonly namespace: string | null; readonly name: string}, output: Output): Shown => namespace === null
 	? output.name(name)
 	: joinShown([output.name(namespace), output.name(name)], words('/'));

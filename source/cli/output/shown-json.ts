@@ -2,14 +2,13 @@ import type {JsonValue} from '../../core/record/types.ts';
 import {escapeControl} from '../../core/text/sanitise.ts';
 import type {Shown} from '../../core/text/shown.ts';
 
-/** A JSON value whose every text went through the redactor or is a word of ours. The keys of an object that a command builds are ours too. */
+/** A JSON value in which every string and key is either redacted or one of our own literals. */
 export type ShownJson = null | boolean | number | Shown | readonly ShownJson[] | {readonly [key: string]: ShownJson};
 
 /**
-Takes a JSON value of unknown content through the redactor, text by text, keys included: escaping comes after, so no secret hides behind it.
-
-Two keys that become one text are kept apart by a count, since a key that vanished would be a lie about the data.
-*/
+ * Redacts every string and key of a JSON value before escaping could hide a secret. Keys that become identical get a
+ * numeric suffix, so that no entry is lost.
+ */
 export const shownJson = (value: JsonValue, text: (data: string) => Shown): ShownJson => {
 	if (typeof value === 'string') {
 		return text(value);
@@ -39,5 +38,5 @@ export const shownJson = (value: JsonValue, text: (data: string) => Shown): Show
 	return shown;
 };
 
-/** Prints it with two spaces, as `kubectl -o json` does. Everything in it is shown already; characters that a terminal obeys leave as escapes, which a parser reads back. */
+/** Indents by two spaces and writes terminal control characters as JSON escapes. */
 export const printJson = (value: ShownJson): Shown => escapeControl(JSON.stringify(value, null, 2)) as Shown;

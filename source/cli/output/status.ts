@@ -14,10 +14,10 @@ const tones: Readonly<Record<string, Tone>> = {
 	unknown: 'attention',
 };
 
-/** The colour that a status of Helm has; a status that Helm does not know asks for attention. */
+/** A status that Helm does not define is highlighted as a warning. */
 export const statusTone = (status: string | null): Tone => Object.hasOwn(tones, status ?? '') ? tones[status ?? '']! : 'attention';
 
-/** A status as text: Helm's own words stay whatever secrets the session knows, anything else is data. Null for an unknown one. */
+/** Standard Helm statuses are never redacted. Any other value is treated as untrusted data. */
 export const statusWord = (status: string | null, {line}: Output): Shown | null => {
 	if (status === null) {
 		return null;

@@ -2,22 +2,20 @@ import {joinShown, words, type Shown} from '../../core/text/shown.ts';
 import {fit, widthOf} from '../../core/text/width.ts';
 import {paint, type Tone} from './colour.ts';
 
-/** One column of a table. */
 export type Column = {
 	readonly title: Shown;
 	readonly align: 'left' | 'right';
-	/** Narrowest width on a terminal; null for a column that is never cut. */
+	/** The minimum width on a terminal, or null if the column is never truncated. */
 	readonly least: number | null;
 };
 
 export type Cell = {readonly text: Shown; readonly tone: Tone};
 
-/** Makes a cell; plain without a tone. */
 export const cell = (text: Shown, tone: Tone = 'plain'): Cell => ({text, tone});
 
 const gap = words('  ');
 
-/** A loop, since a spread of ten thousand arguments may not fit the stack. */
+/** Uses a loop because spreading thousands of arguments can overflow the stack. */
 const widestOf = (texts: readonly Shown[]): number => {
 	let widest = 0;
 
@@ -28,7 +26,7 @@ const widestOf = (texts: readonly Shown[]): number => {
 	return widest;
 };
 
-/** Takes what is too much from the widest column that can give, cell by cell, so that the narrow ones stay whole. */
+/** Repeatedly narrows the widest shrinkable column, so that narrow columns stay intact. */
 const fitWidths = (natural: readonly number[], columns: readonly Column[], available: number): readonly number[] => {
 	const widths = [...natural];
 	let over = widths.reduce((sum, width) => sum + width, 0) + (gap.length * (widths.length - 1)) - available;
@@ -51,10 +49,9 @@ const fitWidths = (natural: readonly number[], columns: readonly Column[], avail
 };
 
 /**
-Lays out a table by display width. `columns` is the terminal's width, null where the output is no terminal: there nothing is cut, so that `grep` and `awk` see it all.
-
-Cells hold one line each. The last column is not padded.
-*/
+ * Lays out single-line cells by display width, without padding the last column. `columns` is the terminal width. If it
+ * is null, nothing is truncated, so that `grep` and `awk` see complete values.
+ */
 export const table = async (head: readonly Column[], rows: ReadonlyArray<readonly Cell[]>, {columns, colour}: {readonly columns: number | null; readonly colour: boolean}): Promise<Shown> => {
 	const lines = [head.map(({title}) => cell(title, 'quiet')), ...rows];
 	const natural = head.map((_, index) => widestOf(lines.map(cells => cells[index]!.text)));

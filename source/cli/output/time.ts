@@ -1,10 +1,10 @@
 import type {Shown} from '../../core/text/shown.ts';
 
 /**
-A stored time as RFC 3339 in UTC, its fraction kept; null for an unknown one, for Go's zero time (`0001-01-01T00:00:00Z`, which means never) and for text that is no time.
-
-Helm writes `info` times in the client's zone with up to nine digits of fraction (seen on 3.22.0 and 4.3.1), which the runtime's own dates would cut to three.
-*/
+ * Converts a timestamp to RFC 3339 in UTC. Returns null if it is missing, invalid or Go's zero time.
+ * The fraction is copied as text: Helm writes up to nine digits, in the client's time zone (verified on 3.22.0 and
+ * 4.3.1), and `Date` keeps only three.
+ */
 export const utcTime = (text: string | null): Shown | null => {
 	const {moment, fraction = '', zone} = /^(?<moment>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?<fraction>\.\d{1,9})?(?<zone>Z|[+\-]\d\d:\d\d)$/v.exec(text ?? '')?.groups ?? {};
 

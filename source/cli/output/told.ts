@@ -3,7 +3,7 @@ import type {Shown} from '../../core/text/shown.ts';
 import {paint, type Tone} from './colour.ts';
 import type {Output} from './output.ts';
 
-// The two sides are told apart by their marks; their colours are no traffic lights
+// `before` and `after` avoid red and green, because neither side of a diff is good or bad.
 const tones: Readonly<Record<ToldRole, Tone>> = {
 	good: 'good',
 	attention: 'attention',
@@ -15,7 +15,6 @@ const tones: Readonly<Record<ToldRole, Tone>> = {
 	plain: 'plain',
 };
 
-/** The lines of a comparison as they are printed. */
 export const toldLines = (lines: readonly ToldLine[], output: Output): readonly Shown[] => lines.map(({text, role}) => {
 	const line = output.text(text);
 	return output.colour ? paint(line, tones[role]) : line;

@@ -125,13 +125,13 @@ const checkFlag = (token: string, next: string | undefined, known: readonly Flag
 	const flag = findFlag(name, known);
 	if (flag === undefined) {
 		const meant = known.flatMap(candidate => longNames(candidate)).find(candidate => isTypo(name, candidate));
-		return fail('usage', `There is no flag ${name.startsWith('--') ? name : name.slice(0, 2)} here.`, meant === undefined ? help : `Did you mean ${meant}?`);
+		return fail('usage', `Unknown flag ${name.startsWith('--') ? name : name.slice(0, 2)}.`, meant === undefined ? help : `Did you mean ${meant}?`);
 	}
 
 	const label = flag.value === null ? name : `${name} ${flag.value}`;
 	const needsNext = token === name && impliedValue(flag) === null;
 	if (token === `${name}=` || (needsNext && next === '')) {
-		return fail('usage', `${label} is empty.`, 'Leave it out, or give it a value.');
+		return fail('usage', `${label} is empty.`, 'Provide a value or remove the flag.');
 	}
 
 	if (needsNext && (next === undefined || isFlag(next))) {
@@ -139,25 +139,25 @@ const checkFlag = (token: string, next: string | undefined, known: readonly Flag
 	}
 
 	return token === name && flag.bare !== null && next !== undefined && flag.choices.includes(next)
-		? fail('usage', `${name} takes its value by = alone, since it may be left out.`, `Write ${name}=${next}.`)
+		? fail('usage', `The value of ${name} is optional, so it must be attached with "=".`, `Write ${name}=${next}.`)
 		: null;
 };
 
 const checkValue = ({name, kind, choices}: Flag, value: string, help: string): Failure | null => {
 	if (kind === 'yes' && value !== 'true' && value !== 'false') {
-		return fail('usage', `--${name} takes no value other than true or false, not "${value}".`, help);
+		return fail('usage', `Invalid value "${value}" for --${name}: expected true or false.`, help);
 	}
 
 	if (kind === 'choice' && !choices.includes(value)) {
 		const meant = suggest(value, choices);
-		return fail('usage', `--${name} cannot be "${value}".`, meant === null ? `It is one of ${choices.join(', ')}.` : `Did you mean ${meant}?`);
+		return fail('usage', `Invalid value "${value}" for --${name}.`, meant === null ? `Valid values: ${choices.join(', ')}.` : `Did you mean ${meant}?`);
 	}
 
 	if (kind === 'duration' && parseDuration(value) === null) {
-		return fail('usage', `--${name}: "${value}" is no duration.`, 'Write it with units, as 90s, 15m or 1h30m.');
+		return fail('usage', `Invalid duration "${value}" for --${name}.`, 'Include a unit, for example 90s, 15m or 1h30m.');
 	}
 
-	return kind === 'size' && parseSize(value) === null ? fail('usage', `--${name}: "${value}" is no size.`, 'Write it as 64MiB, 500k or a number of bytes above zero.') : null;
+	return kind === 'size' && parseSize(value) === null ? fail('usage', `Invalid size "${value}" for --${name}.`, 'Use a size such as 64MiB or 500k, or a positive number of bytes.') : null;
 };
 
 const flagValues = (valuesOf: (name: string) => readonly string[], known: readonly Flag[]): FlagValues => {

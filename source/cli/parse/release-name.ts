@@ -1,7 +1,7 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {parseRevision} from '../../core/command/flags.ts';
 
-/** A release as it was named on the command line; null where the words left it open. */
+/** A release given on the command line. Omitted parts are null. */
 export type NamedRelease = {
 	readonly namespace: string | null;
 	readonly name: string;
@@ -9,10 +9,10 @@ export type NamedRelease = {
 };
 
 /**
-Reads `NAME`, `NAMESPACE/NAME` and, where a revision may be named, `NAME@REV`.
-
-Nothing is held against Helm's rule for names: records that Helm would refuse are exactly what somebody may have to look at. `-n` and a namespace in the name must agree. Problem: `usage`.
-*/
+ * Parses `NAME`, `NAMESPACE/NAME` and, if revisions are allowed, `NAME@REV`. A namespace in the argument must match
+ * `-n`.
+ * Helm's naming rules are not enforced, because users need to inspect records that Helm would reject. Error: `usage`.
+ */
 export const parseRelease = (word: string, {namespace, revisions}: {readonly namespace: string | null; readonly revisions: boolean}): Result<NamedRelease> => {
 	const slash = word.indexOf('/');
 	const own = slash === -1 ? null : word.slice(0, slash);
@@ -21,11 +21,11 @@ export const parseRelease = (word: string, {namespace, revisions}: {readonly nam
 	const name = at === -1 ? rest : rest.slice(0, at);
 
 	if (name === '' || own === '' || name.includes('/')) {
-		return fail('usage', `"${word}" names no release.`, revisions ? 'Write NAME, NAMESPACE/NAME or NAME@REVISION.' : 'Write NAME or NAMESPACE/NAME.');
+		return fail('usage', `Invalid release name "${word}".`, revisions ? 'Write NAME, NAMESPACE/NAME or NAME@REVISION.' : 'Write NAME or NAMESPACE/NAME.');
 	}
 
 	if (own !== null && namespace !== null && own !== namespace) {
-		return fail('usage', `"${word}" names namespace ${own}, but --namespace says ${namespace}.`, 'Leave one of them out.');
+		return fail('usage', `Namespace ${own} in "${word}" conflicts with --namespace ${namespace}.`, 'Specify the namespace once.');
 	}
 
 	if (at === -1) {

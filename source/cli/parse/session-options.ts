@@ -8,7 +8,10 @@ const defaults = {
 	maxDecodedBytes: 64 * 1024 * 1024,
 };
 
-/** Turns the flags of every command into what a session is made from. The environment passes as it is: what it means is decided where clusters are chosen. Problem: `usage` for flags that contradict each other. */
+/**
+ * Converts the global flags to session options, passing the environment through unchanged. Returns a `usage` error for
+ * conflicting flags.
+ */
 export const sessionOptions = (flags: FlagValues, environment: Readonly<Record<string, string | undefined>>): Result<SessionOptions> => {
 	const worlds = [
 		...(flags.yes('demo') ? ['--demo'] : []),
@@ -17,7 +20,7 @@ export const sessionOptions = (flags: FlagValues, environment: Readonly<Record<s
 	];
 
 	if (worlds.length > 1) {
-		return fail('usage', `${worlds.join(' and ')} name different places to look at.`, 'Give one of them.');
+		return fail('usage', `${worlds.join(' and ')} cannot be used together.`, 'Choose one source of releases.');
 	}
 
 	if ((flags.given('as') || flags.given('as-group')) && (flags.yes('demo') || flags.given('from'))) {
@@ -25,7 +28,7 @@ export const sessionOptions = (flags: FlagValues, environment: Readonly<Record<s
 	}
 
 	if (flags.given('namespace') && flags.yes('all-namespaces')) {
-		return fail('usage', '--namespace and --all-namespaces contradict each other.', 'Give one of them.');
+		return fail('usage', '--namespace and --all-namespaces cannot be used together.', 'Remove one of the flags.');
 	}
 
 	return ok({

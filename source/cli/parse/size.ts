@@ -8,7 +8,7 @@ const units: Readonly<Record<string, number>> = {
 	gi: 1024 ** 3,
 };
 
-/** Reads a size in bytes, as Kubernetes quantities and people write it: `64MiB`, `64Mi`, `500k`, `67108864`. Null for anything else, zero included. */
+/** Parses a size such as `64MiB`, `64Mi`, `500k` or `67108864` into bytes. Returns null for zero or invalid input. */
 export const parseSize = (text: string): number | null => {
 	const {amount, unit = ''} = /^(?<amount>\d+)(?<unit>[gkm]i?)?b?$/iv.exec(text)?.groups ?? {};
 	const bytes = Number(amount) * (units[unit.toLowerCase()] ?? NaN);

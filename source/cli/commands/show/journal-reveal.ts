@@ -6,7 +6,7 @@ import {noteAct} from '../../../use-cases/note-act.ts';
 import {askPerson} from '../../../use-cases/person.ts';
 import type {Part} from '../../../use-cases/show-part.ts';
 
-/** Writes to the journal that somebody looked at the secrets of a record: who, when, of which one; never a value. Problem: `state-unwritable`. */
+/** Records in the journal who revealed a release's secrets and when, never the values. Error: `state-unwritable`. */
 export const journalReveal = async (
 	session: Session | Pick<Session, 'files'>,
 	{release, part}: {readonly release: ReleaseReference; readonly part: Part},
@@ -24,7 +24,7 @@ export const journalReveal = async (
 		return noteAct(session, release, entry);
 	}
 
-	// `decode FILE` has no cluster to name.
+	// `decode FILE` runs without a cluster.
 	const name = release.namespace === null ? release.name : `${release.namespace}/${release.name}`;
 	return session.files.journal({time: utc(Date.now()), context: null, server: null, release: name, digest: null, ...entry});
 };

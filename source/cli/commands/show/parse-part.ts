@@ -11,23 +11,23 @@ export const parsePart = (argument: string, {flags, output, format}: Pick<Contex
 	const part = parts.find(candidate => candidate === argument);
 	if (part === undefined) {
 		const suggestion = suggest(argument, parts);
-		return fail('usage', `A record has no part "${argument}".`, suggestion === null ? `Its parts are ${parts.join(', ')}.` : `Did you mean ${suggestion}?`);
+		return fail('usage', `Unknown release record part "${argument}".`, suggestion === null ? `Valid parts: ${parts.join(', ')}.` : `Did you mean ${suggestion}?`);
 	}
 
 	if (flags.yes('all') && part !== 'values') {
-		return fail('usage', `--all belongs to values, not to ${part}.`);
+		return fail('usage', `--all applies only to values, not to ${part}.`);
 	}
 
 	if (flags.yes('reveal') && flags.yes('redacted')) {
-		return fail('usage', '--reveal and --redacted contradict each other.', 'Give one of them.');
+		return fail('usage', '--reveal and --redacted cannot be used together.', 'Remove one of the flags.');
 	}
 
 	const isExplicit = flags.yes('reveal') || flags.yes('redacted') || format === 'json';
 	return isPrinted && !output.isTerminal && appliable.has(part) && !isExplicit
 		? fail(
 			'usage',
-			`The ${part} would go into a file or a pipe with fingerprints in place of secrets, and could be applied by mistake.`,
-			'Give --reveal for the stored text with its secrets, or --redacted for fingerprints.',
+			`Redirected ${part} output would have its secrets redacted and could be applied by mistake.`,
+			'Pass --reveal to include the secrets, or --redacted to replace them with fingerprints.',
 		)
 		: ok(part);
 };

@@ -12,10 +12,12 @@ import {utcTime} from '../../output/time.ts';
 type How = {readonly format: string; readonly reveal: boolean; readonly output: Output};
 
 /**
-Prints a part: as JSON in the envelope `{release,part,value}`, to which a manifest adds `objects` and `emptyDocuments`, as YAML of the bare value, or as text.
-
-As text, manifest, hooks and notes are what Helm's own `get` prints, values and metadata are YAML, the record is JSON. A structure is redacted text by text before it is printed, since redaction of printed YAML would take the description of a Secret for the Secret.
-*/
+ * Prints one part of a release record. JSON output is `{release,part,value}`, plus `objects` and `emptyDocuments` for a
+ * manifest. YAML output is the bare value. Text output matches `helm get` for the manifest, hooks and notes, and uses
+ * YAML for values and metadata and JSON for the record.
+ * Strings are redacted before serializing, because the YAML redactor would mistake metadata about a Secret for the
+ * Secret itself.
+ */
 export const printPart = ({release, part, value, contents}: ShownPart, {format, reveal, output}: How): void => {
 	const asIs = (text: string): Shown => reveal ? revealed(text, output) : output.text(text);
 	const structure = shownJson(part === 'metadata' ? inUtc(value) : value, reveal ? text => text as Shown : output.text);
@@ -33,7 +35,7 @@ export const printPart = ({release, part, value, contents}: ShownPart, {format, 
 	}
 };
 
-/** The objects of a manifest, the faulty ones included. */
+/** Lists the resources in a manifest, including those with parse errors. */
 const contentsJson = ({objects, emptyDocuments}: ManifestContents, output: Output): Readonly<Record<string, ShownJson>> => ({
 	objects: objects.map(({address, source, line, faults}) => ({
 		address: address === null ? null : output.text(address),
@@ -46,13 +48,13 @@ const contentsJson = ({objects, emptyDocuments}: ManifestContents, output: Outpu
 
 const times = new Set(['firstDeployed', 'lastDeployed', 'deleted']);
 
-/** Metadata with its times in UTC, as all our output has them; the record keeps the client's own. */
+/** Helm stores timestamps in the client's time zone, while all of our output uses UTC. */
 const inUtc = (metadata: JsonValue): JsonValue => {
 	const entries = Object.entries(metadata as Readonly<Record<string, JsonValue>>);
 	return Object.fromEntries(entries.map(([key, value]) => [key, times.has(key) ? utcTime(typeof value === 'string' ? value : null) : value]));
 };
 
-/** What is text in itself and not a structure; null for what is one. */
+/** Returns null for parts that are structured data. */
 const plainText = (part: ShownPart['part'], value: JsonValue): string | null => {
 	if (part === 'hooks' && Array.isArray(value)) {
 		return value.map((hook: JsonValue) => hookText(hook)).join('');
@@ -61,7 +63,7 @@ const plainText = (part: ShownPart['part'], value: JsonValue): string | null => 
 	return part === 'notes' && value === null ? '' : null;
 };
 
-/** One hook as `helm get hooks` prints it, which `kubectl` reads. */
+/** Formats a hook like `helm get hooks`, so that kubectl can read it. */
 const hookText = (hook: JsonValue): string => {
 	const {path, manifest} = hook as {readonly path: string; readonly manifest: string};
 	return `---\n# Source: ${path}\n${manifest}${manifest.endsWith('\n') ? '' : '\n'}`;

@@ -6,7 +6,7 @@ import type {Context} from '../../command.ts';
 import {releaseJson, releaseWords} from '../../output/release.ts';
 import type {NamedRelease} from '../../parse/release-name.ts';
 
-/** Writes the values of a revision into a file, and says where they are. Exits 8 where the record has a fault, and its values could be read all the same. */
+/** Writes a revision's values to a file. Exits 8 if the values were recovered from a corrupt record. */
 export const recover = async (release: NamedRelease, file: string, {open, output, flags, format, options: {environment}, signal}: Context): Promise<ExitCode> => {
 	const session = await open();
 
@@ -29,7 +29,7 @@ export const recover = async (release: NamedRelease, file: string, {open, output
 			release: releaseJson(of, output), part: words('values'), file: output.text(written), keys,
 		});
 	} else {
-		output.print(shown`${releaseWords(of, output)}, values of revision ${of.revision ?? 0}: ${plural(keys, 'key')} written to ${output.line(written)}, in the clear, readable by you alone.`);
+		output.print(shown`${releaseWords(of, output)}: wrote the values of revision ${of.revision ?? 0} (${plural(keys, 'key')}) to ${output.line(written)}. The file is unredacted and readable only by you.`);
 	}
 
 	return fault === null ? 0 : output.problem(fail('record-fault', fault.message, fault.hint).problem);

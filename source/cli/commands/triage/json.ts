@@ -8,7 +8,11 @@ import type {ShownJson} from '../../output/shown-json.ts';
 import {lockJson} from '../history/json.ts';
 import {matchJson, targetJson} from './match.ts';
 
-/** The documented shape of `triage -o json`. `recommended` is null for *do nothing* and *cannot tell*; a `command` of null has `needs`. `target` is where a rollback goes, `match` the newest revision and those beside it against live objects, empty where nobody read them. */
+/**
+ * Builds the documented `triage -o json` output. `recommended` is null if no action is needed or the diagnosis is
+ * inconclusive. An option without a `command` explains why in `needs`. `target` is the rollback target. `match`
+ * compares recent revisions with live resources, and is empty if those were not read.
+ */
 export const triageJson = ({
 	release, verdict, lock, findings, recommended, target, match, unknown,
 }: Triage, output: Output, notes: TeamNotes): ShownJson => ({

@@ -9,7 +9,6 @@ type Match = Triage['match'][number];
 
 const runs = ({images}: Match): number => images.filter(({stored, live}) => stored === live).length;
 
-/** Each revision that live was laid beside, in JSON: what of it is live, and whose images run. */
 export const matchJson = (match: Triage['match'], output: Output): ShownJson => match.map(score => ({
 	revision: score.revision,
 	status: statusWord(score.status, output),
@@ -27,31 +26,30 @@ export const matchJson = (match: Triage['match'], output: Output): ShownJson => 
 	})),
 }));
 
-/** The same as lines, one a revision; none where live was laid beside one alone. */
+/** Formats one line per revision, or nothing if only one revision was compared with live state. */
 export const matchLines = (match: Triage['match'], output: Output): readonly Shown[] => match.length < 2
 	? []
 	: match.map(score => {
 		const {revision, status, objects, equal, differs, missing, unknown, ready, images} = score;
-		const counts: ReadonlyArray<readonly [number, Shown]> = [[differs, words('differ')], [missing, words('not there')], [unknown, words('not known')]];
+		const counts: ReadonlyArray<readonly [number, Shown]> = [[differs, words('differ')], [missing, words('missing')], [unknown, words('unknown')]];
 		return joinShown([
-			shown`${revision} ${statusWord(status, output) ?? words('without a status')}: ${equal} of ${objects} equal`,
+			shown`revision ${revision} (${statusWord(status, output) ?? words('no status')}): ${equal} of ${objects} resources match`,
 			...counts.filter(([count]) => count > 0).map(([count, word]) => shown`${count} ${word}`),
 			shown`${ready} ready`,
-			...(imageRows(match).length === 0 ? [] : [shown`${runs(score)} of ${images.length} images run`]),
+			...(imageRows(match).length === 0 ? [] : [shown`${runs(score)} of ${images.length} images match`]),
 		], words(', '));
 	});
 
-/** Where a rollback goes and why each newer revision was passed over, in JSON. */
 export const targetJson = ({revision, why, passedOver}: Recommendation, output: Output): ShownJson => ({
 	revision,
 	why: output.text(why),
 	passedOver: passedOver.map(({revision: over, why: reason}) => ({revision: over, why: output.text(reason)})),
 });
 
-/** The same as lines, where one of the ways out is a rollback and something was passed over; none else. */
+/** Explains the rollback target, but only if a rollback is offered and a newer revision was skipped. */
 export const targetLines = ({findings, target}: Pick<Triage, 'findings' | 'target'>, output: Output): readonly Shown[] => target.passedOver.length === 0 || findings.every(({options}) => options.every(({id}) => id !== 'rollback'))
 	? []
 	: [
-		target.revision === null ? shown`none: ${output.text(target.why)}` : shown`${target.revision}: ${output.text(target.why)}`,
-		...target.passedOver.map(({revision, why}) => shown`not ${revision}: ${output.text(why)}`),
+		target.revision === null ? shown`none: ${output.text(target.why)}` : shown`revision ${target.revision}: ${output.text(target.why)}`,
+		...target.passedOver.map(({revision, why}) => shown`skipped revision ${revision}: ${output.text(why)}`),
 	];

@@ -9,7 +9,7 @@ import {teamText} from '../../output/team-note.ts';
 import {releaseWords} from '../../output/release.ts';
 import {matchLines, targetLines} from './match.ts';
 
-const confidences: Readonly<Record<Confidence, Shown>> = {certain: words('certain'), likely: words('likely'), 'cannot-tell': words('cannot tell')};
+const confidences: Readonly<Record<Confidence, Shown>> = {certain: words('certain'), likely: words('likely'), 'cannot-tell': words('uncertain')};
 
 const tones: Readonly<Record<Severity, Tone>> = {critical: 'bad', warning: 'attention', info: 'plain'};
 
@@ -18,23 +18,24 @@ const best = words(', recommended');
 const nothing = words('');
 const fourSpaces = repeatShown(words(' '), 4);
 
-/** The decision as text: each finding with what was seen, the ways out, what not to do, and what the team has to say on its row. Commands stand on a line of their own and are never wrapped. */
+/**
+ * Formats each finding with its evidence, options and team notes. Commands are never wrapped, so they can be pasted.
+ */
 export const triageText = (triage: Triage, output: Output, notes: TeamNotes): Shown => {
 	const {release, findings, unknown} = triage;
 	const name = releaseWords(release, output);
 	return joinShown([
-		release.revision === null ? name : shown`${name}, newest revision ${release.revision}`,
+		release.revision === null ? name : shown`${name}, latest revision ${release.revision}`,
 		...(findings.length === 0 ? [atRest(triage, output)] : findings.map(finding => joinShown([findingText(finding, triage.recommended, output), ...noteOn(finding, notes, output)], newline))),
-		...block(words('Live beside each revision'), matchLines(triage.match, output), output),
-		...block(words('Where a rollback goes'), targetLines(triage, output), output),
-		...(unknown.length === 0 ? [] : [section(words('Not known'), unknown.map(({what, verb}) => verb === null ? output.text(what) : shown`${output.text(what)} (${output.text(verb)})`), output)]),
+		...block(words('Revisions compared with live state'), matchLines(triage.match, output), output),
+		...block(words('Rollback target'), targetLines(triage, output), output),
+		...(unknown.length === 0 ? [] : [section(words('Could not determine'), unknown.map(({what, verb}) => verb === null ? output.text(what) : shown`${output.text(what)} (${output.text(verb)})`), output)]),
 	], words('\n\n'));
 };
 
-/** That nothing is to be done, and what it rests on. */
 const atRest = (triage: Triage, output: Output): Shown => {
 	const live = liveInWords(triage);
-	return live === null ? words('Nothing to do that the records know of.') : shown`Nothing to do: ${output.text(live)}.`;
+	return live === null ? words('Nothing to do, based on the release records.') : shown`Nothing to do: ${output.text(live)}.`;
 };
 
 const width = ({columns}: Output): number => Math.min(columns ?? 100, 100);
@@ -43,7 +44,6 @@ const prose = (text: Shown, output: Output): Shown => joinShown(wrap(text, width
 
 const section = (title: Shown, lines: readonly Shown[], output: Output): Shown => joinShown([title, ...lines.flatMap(line => indent(wrap(line, width(output) - 2)))], newline);
 
-/** A section, where there is something to say. */
 const block = (title: Shown, lines: readonly Shown[], output: Output): readonly Shown[] => lines.length === 0 ? [] : [section(title, lines, output)];
 
 const findingText = ({row, severity, confidence, title, meaning, evidence, options, avoid}: Finding, recommended: Option | null, output: Output): Shown => {
@@ -54,10 +54,10 @@ const findingText = ({row, severity, confidence, title, meaning, evidence, optio
 	return joinShown([
 		output.colour ? paint(head, tones[severity]) : head,
 		prose(output.text(meaning), output),
-		...(seen.length === 0 ? [] : [section(words('Seen'), seen.map(line), output)]),
-		...(missing.length === 0 ? [] : [section(words('Not seen'), missing.map(line), output)]),
-		...(options.length === 0 ? [] : [joinShown([words('Ways out'), ...options.map(option => optionText(option, isSame(option, recommended), output))], newline)]),
-		...(avoid.length === 0 ? [] : [section(words('Do not'), avoid.map(output.text), output)]),
+		...(seen.length === 0 ? [] : [section(words('Evidence'), seen.map(line), output)]),
+		...(missing.length === 0 ? [] : [section(words('Not checked'), missing.map(line), output)]),
+		...(options.length === 0 ? [] : [joinShown([words('Options'), ...options.map(option => optionText(option, isSame(option, recommended), output))], newline)]),
+		...(avoid.length === 0 ? [] : [section(words('Avoid'), avoid.map(output.text), output)]),
 	], newline);
 };
 
@@ -73,7 +73,7 @@ const optionText = ({title, risk, command, needs, effect, undo}: Option, isBest:
 	return joinShown([
 		shown`  ${output.text(title)} (risk ${words(risk)}${isBest ? best : nothing})`,
 		...(command === null ? [] : [shown`    ${output.command(command)}`]),
-		...(needs === null ? [] : line(shown`needs: ${output.text(needs)}`)),
+		...(needs === null ? [] : line(shown`requires: ${output.text(needs)}`)),
 		...line(output.text(effect)),
 		...line(shown`undo: ${output.text(undo)}`),
 	], newline);

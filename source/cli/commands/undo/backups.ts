@@ -11,16 +11,15 @@ const head = [
 	{title: words('RELEASE'), align: 'left', least: null},
 	{title: words('RECORDS'), align: 'right', least: null},
 	{title: words('BEFORE'), align: 'left', least: null},
-	{title: words('CAN BE PUT BACK'), align: 'left', least: 20},
+	{title: words('RESTORABLE'), align: 'left', least: 20},
 ] as const;
 
 const unknown = words('·');
 
-const mayBePutBack = ({plan}: DescribedBackup): Shown => plan === null ? words('by hand: what it was made for cannot be read') : words(plan.writes.length === 0 ? 'no: Helm wrote' : 'while the records are as they were left');
+const mayBePutBack = ({plan}: DescribedBackup): Shown => plan === null ? words('manually: the saved plan is unreadable') : words(plan.writes.length === 0 ? 'no: Helm made the changes' : 'if the records have not changed since');
 
-/** The backups as a table, the newest first. */
 const backupsText = async (backups: readonly DescribedBackup[], output: Output): Promise<Shown> => backups.length === 0
-	? words('No records were saved yet: nothing was changed by helm-triage on this machine.')
+	? words('No backups found: helm-triage has made no changes from this machine.')
 	: joinShown([await table(head, backups.map(backup => [
 		cell(output.command(backup.id), 'strong'),
 		cell(backup.plan === null ? unknown : output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`)),
@@ -29,7 +28,6 @@ const backupsText = async (backups: readonly DescribedBackup[], output: Output):
 		cell(mayBePutBack(backup)),
 	]), output)], words('\n'));
 
-/** The backups as data. */
 const backupsJson = (backups: readonly DescribedBackup[], output: Output): ShownJson => ({
 	backups: backups.map(({id, plan, records}) => ({
 		id: output.command(id),

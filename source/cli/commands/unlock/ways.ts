@@ -9,7 +9,7 @@ import {releaseWords} from '../../output/release.ts';
 import {triageJson} from '../triage/json.ts';
 import {triageText} from '../triage/text.ts';
 
-/** The rows that are about a lock, or about what stands where the next record is to be written. */
+/** Rules about a lock, or about a release record that blocks the next revision. */
 const lockRows: ReadonlySet<RuleId> = new Set(['operation-in-progress', 'stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'final-write-lost', 'removed-api', 'corrupt-record']);
 
 const ofLock = (triage: Triage): Triage => {
@@ -18,7 +18,7 @@ const ofLock = (triage: Triage): Triage => {
 	return {...triage, findings, recommended: isOffered ? triage.recommended : null};
 };
 
-/** Shows what holds a release, as `triage` does, without what else is wrong with it. Exits 3 where something does that calls for an act. */
+/** Prints only the lock-related findings of `triage`. Exits 3 if one needs attention. */
 export const showWays = async (context: Context, {namespace, name}: NamedRelease): Promise<ExitCode> => {
 	const {output, open, format, signal} = context;
 	const session = await open();
@@ -36,7 +36,7 @@ export const showWays = async (context: Context, {namespace, name}: NamedRelease
 	if (format === 'json') {
 		output.json(triageJson(triage, output, runbook));
 	} else {
-		output.print(triage.findings.length === 0 ? shown`${releaseWords(triage.release, output)}: there is no lock, and no record is in the way of the next.` : triageText(triage, output, runbook));
+		output.print(triage.findings.length === 0 ? shown`${releaseWords(triage.release, output)} is not locked, and no release record blocks the next revision.` : triageText(triage, output, runbook));
 	}
 
 	return triage.findings.some(({severity}) => severity !== 'info') ? 3 : 0;
