@@ -8,19 +8,19 @@ import {namespaceIn, releaseIn, statedNamespace} from './names/releases.ts';
 import type {Fragment, Names} from './types.ts';
 import {fragmentsOf, scan} from './vocabulary.ts';
 
-/** A fault in a text: what it is, what it is about, and where in the text its part begins. */
+/** An error found in a message. `from` is the offset of the match, and `scope` is the offset of its clause. */
 export type Fault = Names & {readonly fragment: Fragment; readonly from: number; readonly scope: number};
 
-/** Rows in whose texts a path is that of a field or of a value. */
+/** Rules whose error messages contain a field path or a values key. */
 const withPath: ReadonlySet<RuleId> = new Set(['immutable-field', 'object-invalid', 'apply-conflict', 'values-lost', 'record-too-large', 'cluster-blocks']);
 
-/** Quotes of every kind as double ones, at the same places: names in them are read alike. An apostrophe in a word stays. */
+/** Converts all quote styles to double quotes, preserving offsets and apostrophes inside words. */
 const withDoubleQuotes = (text: string): string => text
 	.replaceAll(/[\u{2018}-\u{201D}]/gv, '"')
 	.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gv, match => match.replaceAll('\'\'', ' "').replaceAll('\'', '"').replace(/ "$/v, '" '))
 	.replaceAll('`', '"');
 
-/** Where one part of a message ends and the next begins, each with a fault of its own. */
+/** Separates the clauses of a message that each report their own error. */
 const joints = /\s&&\s|\n(?=resource\s+\S{1,400}\s+(?:not\s+ready|still\s+exists))|,\s{1,4}(?=resource\s+mapping\s+not)|\s(?=original\s+(?:upgrade|install|rollback|update)\s+error:)/gv;
 
 type Scope = {readonly from: number; readonly text: string};
@@ -32,15 +32,15 @@ const scopesOf = (text: string): readonly Scope[] => {
 
 type Candidate = {readonly fragment: Fragment; readonly from: number; readonly to: number};
 
-/** So much of a message's beginning tells who speaks, also for its later parts. */
+/** The start of a message identifies the program, so it is included when matching later clauses. */
 const head = 200;
 
 const holds = ({needs, unless}: Fragment, text: string): boolean => (needs === null || needs.test(text)) && (!unless?.test(text));
 
-/** What of several counts first: the deepest, of these one that is certain. */
+/** Deeper signatures rank higher, and a `certain` one wins a tie. */
 const rank = ({depth, confidence}: Fragment): number => (depth * 2) + Number(confidence === 'certain');
 
-/** The fragments that stand in one part and hold there, the deepest first; of one that stands there often, the first. */
+/** Returns the signatures that match in a clause and whose conditions are met, deepest first. */
 const candidatesIn = (scope: Scope, whole: string, found: readonly Candidate[]): readonly Candidate[] => {
 	const context = scope.from === 0 ? scope.text : `${whole.slice(0, Math.min(head, scope.from))}\n${scope.text}`;
 	const held = new Map<Fragment, boolean>();
@@ -56,13 +56,13 @@ const candidatesIn = (scope: Scope, whole: string, found: readonly Candidate[]):
 		.toSorted((a, b) => rank(b.fragment) - rank(a.fragment));
 };
 
-/** The object that a fragment is about: what it stands in, else what was named last before it, else what comes after. */
+/** Finds the resource that an error refers to: the overlapping mention, else the previous one, else the next. */
 const mentionFor = (mentions: readonly Mention[], {from: begin, to: end}: Candidate): Mention | null => mentions.findLast(({from, to}) => from <= end && to > begin)
 	?? mentions.findLast(({from}) => from <= begin)
 	?? mentions[0]
 	?? null;
 
-/** What other mentions of the same object add to it. */
+/** Fills in the API group and namespace from other mentions of the same resource. */
 const completed = (mention: Mention, mentions: readonly Mention[], scope: string): Mention => {
 	const same = mentions.filter(other => mayBeSame(mention, other));
 	return {
@@ -101,7 +101,7 @@ const faultsOf = (scope: Scope, {fragment, from}: Candidate, mention: Mention | 
 		});
 };
 
-/** Fragments whose row stays named beside a deeper one: the stage in which the cause struck. */
+/** Rules that identify the phase that failed. They are kept as alternatives when a deeper cause is found. */
 const stages: ReadonlySet<RuleId> = new Set(['hook-failed', 'uninstall-stuck', 'immutable-field']);
 
 const withStage = (fault: Fault, others: readonly Candidate[]): Fault => {
@@ -109,10 +109,9 @@ const withStage = (fault: Fault, others: readonly Candidate[]): Fault => {
 	return rows.length === 0 ? fault : {...fault, fragment: {...fault.fragment, alternatives: [...fault.fragment.alternatives, ...new Set(rows)]}};
 };
 
-/** The most objects of one part that are told apart. */
 const mostObjects = 50;
 
-/** What one part says: its deepest fragment is the cause, the others are how it came to be noticed, unless they name another object. */
+/** The deepest match is the cause. Other matches are treated as symptoms unless they name a different resource. */
 const judgeScope = (scope: Scope, candidates: readonly Candidate[], about: About): readonly Fault[] => {
 	if (candidates.length === 0) {
 		return [];
@@ -142,7 +141,10 @@ const firstInstall = /\bINSTALLATION\s+FAILED|\b[Hh]elm\s+install\s+failed/v;
 /** A first install has no earlier values to lose. */
 const forOperation = (fragment: Fragment, text: string): Fragment => fragment.row === 'values-lost' && firstInstall.test(text) ? {...fragment, row: 'object-invalid', alternatives: []} : fragment;
 
-/** The faults that a message tells of, in the order of its parts. The text is cleaned and unwrapped, at most some thousand characters. */
+/**
+ * Returns the errors in a message, in order. The text must be cleaned, unwrapped and at most a few thousand characters
+ * long.
+ */
 export const judgeText = (text: string): readonly Fault[] => {
 	const found = scan([text]).filter(hit => hit !== null).flatMap(({literal, from, to}) => fragmentsOf[literal]!.map(fragment => ({fragment: forOperation(fragment, text), from: from.column, to: to.column}))).toArray();
 	if (found.length === 0) {

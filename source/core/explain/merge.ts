@@ -1,15 +1,15 @@
 import type {RuleId} from './rule-id.ts';
 import type {ExplainFinding, Names} from './types.ts';
 
-/** A finding with what merging and ordering need. */
+/** A finding with the extra fields needed for merging and sorting. */
 export type Draft = ExplainFinding & {readonly isWeak: boolean; readonly piece: number};
 
 const names = ['release', 'namespace', 'object', 'path', 'manager'] as const satisfies ReadonlyArray<keyof Names>;
 
-/** The part of an object's address that stays when its controller makes it anew. */
+/** Removes the random suffix that changes when a controller recreates a pod. */
 const lasting = (object: string | null): string | null => object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/v, '') : object;
 
-/** Whether two findings can be one fault told twice: the same row, and no name that both know differs. */
+/** Two findings are duplicates if they have the same rule and none of their known names conflict. */
 const isSame = (a: Draft, b: Draft): boolean => a.row === b.row && names.every(name => a[name] === null || b[name] === null || a[name] === b[name] || (name === 'object' && lasting(a.object) === lasting(b.object)));
 
 const joined = (first: Draft, second: Draft): Draft => {
@@ -36,14 +36,13 @@ const merge = (drafts: readonly Draft[]): readonly Draft[] => {
 	return merged;
 };
 
-/** Rows that name a wait that ended, which has its cause elsewhere. */
+/** Rules for timeouts, whose cause lies elsewhere. */
 const symptoms: ReadonlySet<RuleId> = new Set(['wait-timed-out']);
 
 /**
-What a healthy run prints too counts only where nothing else was found.
-
-Beside a wait that named no object it says which one it was, if it saw one alone.
-*/
+ * Weak findings also appear in successful runs, so they are kept only if nothing else was found. A single weak finding
+ * can still supply the resource for a timeout that names none.
+ */
 const withoutWeak = (drafts: readonly Draft[]): readonly Draft[] => {
 	const strong = drafts.filter(({isWeak}) => !isWeak);
 	const weak = merge(drafts.filter(({isWeak}) => isWeak));
@@ -58,10 +57,9 @@ const withoutWeak = (drafts: readonly Draft[]): readonly Draft[] => {
 };
 
 /**
-One finding for each fault, with the first line that tells of it; causes first, in the order of the log, and what is only their consequence last.
-
-`succeeded` is the last piece that says that a run ended well; null for none. What healthy runs print too is left out before it.
-*/
+ * Merges duplicate findings, keeping the first line number. Causes come first in log order, then symptoms.
+ * `lastSuccessIndex` is the last log segment that reports success, if any. Weak findings before it are dropped.
+ */
 export const mergeFindings = (drafts: readonly Draft[], succeeded: number | null): readonly ExplainFinding[] => {
 	const counted = drafts.filter(({isWeak, piece}) => !isWeak || succeeded === null || piece > succeeded);
 	return [...merge(withoutWeak(counted))]

@@ -1,67 +1,79 @@
 import type {RuleId} from './rule-id.ts';
 import type {Confidence} from './confidence.ts';
 
-/** What `explain` pulls out of a text; null where the text does not say it. */
+/** Names extracted from an error message. Each is null if the message does not include it. */
 export type Names = {
 	readonly release: string | null;
 	readonly namespace: string | null;
-	/** `Deployment.apps/NAMESPACE/NAME`, as far as the text tells. */
+	/** `Deployment.apps/NAMESPACE/NAME`, without the parts that the message omits. */
 	readonly object: string | null;
-	/** The field, written as everywhere: `spec.template.spec.containers[name=api].image`. For values, the key: `image.tag`. */
+	/** A field path such as `spec.template.spec.containers[name=api].image`, or a values key such as `image.tag`. */
 	readonly path: string | null;
-	/** The field manager that a conflict is with, or who the managed-by label says. */
+	/** The conflicting field manager, or the value of the managed-by label. */
 	readonly manager: string | null;
 };
 
-/** One fault that a log tells of: the runbook row, what it is about, and where it stands. */
+/** An error found in a log and matched to a runbook rule. */
 export type ExplainFinding = Names & {
-	/** The row's identifier in the runbook. */
+	/** The ID of the runbook rule. */
 	readonly row: RuleId;
 	readonly confidence: Confidence;
-	/** Rows that the same text may mean as well, the likelier first. */
+	/** Other rules that could explain the message, most likely first. */
 	readonly alternatives: readonly RuleId[];
-	/** The message without colours, timestamps and wrapping; its own line breaks stay. Not redacted. */
+	/** The message without colors, timestamps or wrapping, but with its own line breaks. Not redacted. */
 	readonly text: string;
-	/** The line of the input, counted from one, in which the fault is named first. */
+	/** The one-based input line where the error first appears. */
 	readonly line: number;
 };
 
-/** A cleaned line, or one of several that one line of the input held. It has no line break. */
+/** A cleaned log line, or part of one. It contains no line breaks. */
 export type Piece = {
 	readonly text: string;
 	/** One-based line of the input. */
 	readonly line: number;
-	/** Columns of the line as it stood, without colours. A wrapped message fills them. */
+	/** The width of the original line without color codes, used to detect wrapping. */
 	readonly width: number;
-	/** Spaces right before the text, behind what tools put there. A line that was cut at a space begins with one more. */
+	/** The number of spaces between the log prefix and the text. A line that was split at a space has one extra. */
 	readonly lead: number;
-	/** How it follows the piece before: on a line of its own, after a line break that was written as `\n`, as another field of the same entry, or as the rest of a line that is too long to be read at once. */
+	/**
+	 * What separates this segment from the previous one: a real newline, an escaped newline, a field boundary in a
+	 * structured entry, or a split in an overlong line.
+	 */
 	readonly after: 'line' | 'escape' | 'field' | 'cut';
-	/** What says that an entry begins here; null for nothing. */
+	/** The marker that suggests a new log entry starts here, if any. */
 	readonly opens: Opening | null;
-	/** Release and namespace that the fields of its entry name. */
+	/** The release and namespace from the fields of a structured log entry. */
 	readonly about: About | null;
 };
 
-/** A source position, or the fields of an entry, begin one; a level may also be put in front of each line of a message. */
+/**
+ * `entry` (a source position or structured fields) always starts a log entry. A log `level` may be repeated on every
+ * line of one message.
+ */
 export type Opening = 'entry' | 'level';
 
-/** A release as a log names it. */
+/** A release mentioned in a log. */
 export type About = {readonly release: string | null; readonly namespace: string | null};
 
-/** Texts of a fault that mean one row. The rows are named alone, so that the table needs none of them. */
+/** Maps known error text to a rule. Rules are referenced by ID, so that matching does not load them. */
 export type Fragment = {
 	readonly row: RuleId;
 	readonly confidence: Confidence;
 	readonly alternatives: readonly RuleId[];
-	/** Any of these is looked for. Case, white space and quotes do not count. */
+	/** Literals to search for. Case, whitespace and quotes are ignored. */
 	readonly find: readonly string[];
-	/** What the text around must hold; null when the fragment says enough by itself. It sees double quotes alone, and line breaks as they were. */
+	/**
+	 * A pattern that the surrounding text must also match. Quotes are normalized to double quotes, and line breaks are
+	 * preserved.
+	 */
 	readonly needs: RegExp | null;
-	/** What it must not hold. */
+	/** A pattern that the surrounding text must not match. */
 	readonly unless: RegExp | null;
-	/** Of several in one message the highest is the cause, the others are how it came to be noticed. */
+	/** If several signatures match one message, the deepest is the cause and the rest are symptoms. */
 	readonly depth: number;
-	/** Whether a healthy run prints it too: it counts only where nothing else was found and no success follows. */
+	/**
+	 * Whether successful runs also print this text. If so, it counts only when nothing else was found and no success
+	 * follows.
+	 */
 	readonly isWeak: boolean;
 };

@@ -9,14 +9,13 @@ const takesAll = (wanted: Labels, expressions: readonly ApiObject[], labels: Lab
 	...expressions.map(expression => ({key: textAt(expression, 'key') ?? '', operator: textAt(expression, 'operator'), values: textListAt(expression, 'values')})),
 ].every(requirement => matchesRequirement(requirement, labels));
 
-/** Whether a selector of `matchLabels` and `matchExpressions` takes these labels; an empty one takes everything, as the API has it. */
+/** As in the Kubernetes API, an empty label selector matches everything. */
 export const selectorTakes = (selector: ApiObject, labels: Labels): boolean => takesAll(textsAt(selector, 'matchLabels'), objectsAt(selector, 'matchExpressions'), labels);
 
 /**
-Whether a workload's own selector (`spec.selector`) takes these labels: `matchLabels` with `matchExpressions`, or a plain mapping as of a ReplicationController.
-
-An empty selector takes nothing here: nobody would call all pods of a namespace behind one workload.
-*/
+ * Matches labels against a workload's `spec.selector`, which is a label selector or, for a ReplicationController, a
+ * plain map. An empty selector matches nothing, so that one workload is not assigned every pod in its namespace.
+ */
 export const selects = (workload: ApiObject, labels: Labels): boolean => {
 	const selector = objectAt(objectAt(workload, 'spec'), 'selector');
 	const isStructured = Object.hasOwn(selector, 'matchLabels') || Object.hasOwn(selector, 'matchExpressions');

@@ -1,8 +1,11 @@
-/** The cluster that a plan is for. Read again before each step; anything different is exit 7. */
+/** Identifies the cluster that a plan targets. It is checked before each step, and any change exits with code 7. */
 export type ClusterIdentity = {
 	readonly context: string | null;
 	readonly server: string | null;
 	readonly namespace: string;
-	/** Uid of namespace `kube-system`; null where it may not be read, and the records' uids stand for it. */
+	/**
+	 * The UID of the `kube-system` namespace. Null if reading it is forbidden; the release records' UIDs then identify
+	 * the cluster.
+	 */
 	readonly uid: string | null;
 };

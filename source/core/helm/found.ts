@@ -1,4 +1,4 @@
-/** The Helm binary that was found. `supported`: Helm 3.14 or newer, or Helm 4. */
+/** `supported` is true for Helm 3.14 or newer and Helm 4. */
 export type HelmFound = {
 	readonly path: string;
 	readonly version: string;

@@ -2,7 +2,7 @@ import {isList, isMapping} from '../record/json-kinds.ts';
 import {parseJson} from '../record/parse-json.ts';
 import type {JsonValue} from '../record/types.ts';
 
-/** One entry of the journal: `journal.jsonl`, one line a mutation or a deliberate act. */
+/** One line of `journal.jsonl`, recording a change or another audited action. `person` is the user who ran it. */
 export type JournalEntry = {
 	readonly time: string;
 	readonly context: string | null;
@@ -57,7 +57,7 @@ const entryIn = (line: string): JournalEntry | null => {
 	};
 };
 
-/** Reads a journal's text: JSON lines, oldest first. Lines that are truncated or in an unknown format are counted as unreadable. */
+/** Parses JSON lines, oldest first. Lines that are truncated or in an unknown format are counted as unreadable. */
 export const readEntries = (text: string): {readonly entries: readonly JournalEntry[]; readonly unreadable: number} => {
 	const lines = text.split('\n').filter(line => line.trim() !== '');
 	const entries = lines.map(line => entryIn(line)).filter(entry => entry !== null);

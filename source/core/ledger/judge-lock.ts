@@ -18,13 +18,19 @@ export type {LockInput, LiveWhole} from './lock-input.ts';
 
 const timeoutOf = (history: Pick<History, 'revisions'>, {timeout, policyTimeout = null}: LockInput): EffectiveTimeout => timeout === undefined ? effectiveTimeout(history, policyTimeout) : {seconds: timeout, of: null, from: null};
 
-/** Whether Helm wrote something so late that its client may still be in the wait after it; null where a lower bound of now leaves that open. */
+/**
+ * Whether Helm's last write is within its timeout, so that it may still be waiting. Null if only a lower bound on the
+ * current time is known.
+ */
 const isRecent = ({lastWork}: LockSigns, {now, nowIsFloor}: LockInput, timeout: number): boolean | null => {
 	const quiet = ageOf(lastWork?.at ?? null, now);
 	return quiet === null || quiet >= timeout ? false : (nowIsFloor ? null : true);
 };
 
-/** Whether somebody holds the lock. Direct evidence of a live client overrides `--client-dead`; age decides where nothing else does. */
+/**
+ * Direct evidence of a running client overrides `--client-dead`. The lock's age decides only if there is no other
+ * evidence.
+ */
 const verdictByClient = (since: number | null, input: LockInput, timeout: number): LockVerdict => {
 	const {signs = noSigns, clientDead} = input;
 	if (signs.moved?.byHelm === true || signs.alive !== null) {
@@ -53,10 +59,10 @@ const verdictByClient = (since: number | null, input: LockInput, timeout: number
 };
 
 /**
-What the work of an operation that nobody holds any more says about its lock: all done but the last write, not done, or, where live was asked and did not answer, nothing.
-
-A rollback that did not end may go to its target again, whatever is live, and a first install is marked failed either way: only of an upgrade does what nobody could read leave everything open.
-*/
+ * Determines whether an abandoned operation completed everything except its final record update.
+ * Unreadable live state is inconclusive only for an upgrade: a rollback can always be repeated, and a first install is
+ * marked failed either way.
+ */
 const verdictByWork = (history: History, last: Revision, {live = null}: LockInput): LockVerdict => {
 	if (last.status === 'pending-install') {
 		return 'stale';
@@ -74,12 +80,15 @@ const verdictByWork = (history: History, last: Revision, {live = null}: LockInpu
 };
 
 /**
-The lock of a release and whether anyone still holds it; null when there is none.
-
-Helm refuses an upgrade while the record that it takes as last is `pending-*` and looks at nothing else, neither age nor owner (both majors), so that record alone can be a lock. A client that waits writes nothing, so quiet proves nothing: below the threshold a lock is called held, and from it on stale. Age is the server's time minus the server's creation time, and in a dump a lower bound; what that does not decide cannot be told. A person's word lifts the threshold, and so does a pod that made the record and is seen ended. What moves while it is watched, a pod that still works on the release, and a write of Helm within the last timeout hold it at any age.
-
-Of an operation that nobody holds, live objects decide the rest: where all of its manifest is live and ready its final write was lost, and where that could not be read of an upgrade nothing is told, since a way back would undo a good release.
-*/
+ * Evaluates whether a release is locked and whether a client still holds the lock. Returns null if there is no lock.
+ * Helm 3 and 4 reject an upgrade whenever the last record is `pending-*`, regardless of age or owner. A waiting client
+ * writes nothing, so the lock counts as held until the stale threshold. Age comes from the server's clock, and is only
+ * a lower bound for a dump.
+ * `--client-dead` or a terminated client pod makes the lock stale sooner. Observed activity, a running client or a Helm
+ * write within the timeout keeps it held at any age.
+ * If an abandoned revision is fully applied and ready, only its final write was lost. If that cannot be checked for an
+ * upgrade, the verdict is inconclusive, since a rollback might undo a working release.
+ */
 export const judgeLock = (history: History, input: LockInput): Lock | null => {
 	const last = lastRevision(history);
 	const revision = last?.revision ?? null;
@@ -103,7 +112,10 @@ export const judgeLock = (history: History, input: LockInput): Lock | null => {
 	};
 };
 
-/** Seconds until a lock is called stale, by its age and by Helm's last write to anything of it; zero when it is, null when its age is unknown. */
+/**
+ * Considers both the lock's age and Helm's last write. Returns zero if the lock is already stale, and null if its age
+ * is unknown.
+ */
 export const secondsToStale = (lock: Lock, input: LockInput, history: Pick<History, 'revisions'> | null = null): number | null => {
 	const timeout = history === null ? input.timeout ?? defaultTimeout : timeoutOf(history, input).seconds;
 	const age = ageOf(millisecondsOf(lock.since), input.now);

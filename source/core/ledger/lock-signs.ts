@@ -1,16 +1,18 @@
-/** Positive evidence on a lock, beyond its age: what speaks for a living client, and what for a dead one. */
+/** Evidence, other than a lock's age, of whether its Helm client is still running. */
 export type LockSigns = {
-	/** Something moved between two samples; `byHelm` where a client of Helm wrote it, so that one lives. */
+	/** A change observed between two samples. `byHelm` means that a Helm client made it. */
 	readonly moved: {readonly words: string; readonly byHelm: boolean} | null;
 	/** Describes a pod or local Helm process that is still working on this release. */
 	readonly alive: string | null;
-	/** The pod that made the record is seen ended, in words. */
+	/** Describes the terminated pod that created the release record. */
 	readonly ended: string | null;
-	/** Helm's newest write since the record was made: a client may wait for a whole timeout after it. `at` is milliseconds since the epoch. */
+	/**
+	 * Helm's latest write since the record was created. The client may wait a full timeout after it. `at` is in epoch
+	 * milliseconds.
+	 */
 	readonly lastWork: {readonly what: string; readonly at: number} | null;
 };
 
-/** Where nobody looked for any. */
 export const noSigns: LockSigns = {
 	moved: null, alive: null, ended: null, lastWork: null,
 };

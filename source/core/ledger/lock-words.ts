@@ -6,12 +6,15 @@ import {noSigns} from './lock-signs.ts';
 import {capital} from './words.ts';
 import type {History, LockVerdict, Revision} from './types.ts';
 
-/** What was judged: when the server made the record, in milliseconds, the verdict by what was seen of the client, and after live objects were asked. */
+/**
+ * `since` is the record's creation time in epoch milliseconds. `byClient` is the verdict before considering live
+ * resources.
+ */
 type Judged = {readonly since: number | null; readonly byClient: LockVerdict; readonly verdict: LockVerdict; readonly timeout: EffectiveTimeout};
 
 const workInWords = (verdict: LockVerdict, {live = null}: LockInput, {status}: Revision): readonly string[] => {
 	if (verdict === 'final-write-lost') {
-		return [live?.whole === 'yes' ? 'All that it holds is live and ready: only its last write is missing.' : 'It superseded the revision before, which an upgrade does right before its last write.'];
+		return [live?.whole === 'yes' ? 'All of its resources are applied and ready; only the final status update is missing.' : 'It superseded the previous revision, which an upgrade does just before its final status update.'];
 	}
 
 	return (verdict === 'cannot-tell' || status === 'pending-rollback') && live?.why !== null && live?.why !== undefined ? [live.why] : [];
@@ -19,37 +22,37 @@ const workInWords = (verdict: LockVerdict, {live = null}: LockInput, {status}: R
 
 const ageInWords = (since: number | null, {now, nowIsFloor}: LockInput): string => {
 	if (since === null) {
-		return 'The record does not say when the server created it, so its age is unknown.';
+		return 'The release record has no creationTimestamp, so its age is unknown.';
 	}
 
 	const age = ageOf(since, now);
 	if (age === null) {
-		return 'No server time is known, so the record\'s age is unknown.';
+		return 'The server time is unavailable, so the record\'s age is unknown.';
 	}
 
 	return nowIsFloor
-		? `The record was at least ${span(age, 'sentence')} old when these records were written down.`
-		: `The record was created ${span(age, 'sentence')} ago by the server's clock.`;
+		? `The record was at least ${span(age, 'sentence')} old when it was exported.`
+		: `The record was created ${span(age, 'sentence')} ago (server time).`;
 };
 
 const timeoutInWords = ({seconds, of, from}: EffectiveTimeout): string => {
 	const time = span(seconds, 'sentence');
 	if (from !== null) {
-		return `the timeout of ${time} that the policy sets: ${from}`;
+		return `the policy timeout of ${time}: ${from}`;
 	}
 
-	return of === null ? `the timeout of ${time}` : `the ${time} that revision ${of} waited before it gave up`;
+	return of === null ? `the timeout of ${time}` : `the ${time} that revision ${of} waited before timing out`;
 };
 
 const thresholdInWords = ({staleAfter}: LockInput, timeout: EffectiveTimeout): string => {
 	const threshold = staleThreshold(staleAfter, timeout.seconds);
-	const from = `A lock counts as stale from ${span(threshold, 'sentence')} on`;
+	const from = `A lock is considered stale after ${span(threshold, 'sentence')}`;
 	return threshold === staleAfter
 		? `${from} (--stale-after).`
 		: `${from} (three times ${timeoutInWords(timeout)}).`;
 };
 
-/** What was seen of the client, as far as the verdict rests on it. */
+/** Describes only the client activity that supports the verdict. */
 const signsInWords = ({signs = noSigns, now}: LockInput, {since, byClient: verdict, timeout: {seconds: timeout}}: Judged): readonly string[] => {
 	const {moved, alive, ended, lastWork} = signs;
 	const sentence = (words: string): string => `${capital(words)}.`;
@@ -63,27 +66,27 @@ const signsInWords = ({signs = noSigns, now}: LockInput, {since, byClient: verdi
 	];
 };
 
-/** What would settle the age of a lock whose records alone are known. */
+/** Explains how to resolve an inconclusive verdict. The runbook matches the start of these messages. */
 const settledBy = ({now}: LockInput, since: number | null): string => since === null || now === null
-	? 'When the server made it would settle it, read from the cluster itself, or your word that its client is dead: --client-dead REASON.'
-	: 'What time it is there would settle it, read from the cluster itself, or your word that its client is dead: --client-dead REASON.';
+	? 'The lock\'s age is unknown without its creation time. Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.'
+	: 'The lock\'s age is unknown without the current server time. Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.';
 
 const skipped = (history: History, last: Revision): readonly string[] => {
 	const [newest] = history.revisions;
 	return newest === undefined || newest === last || newest.revision === null || last.revision === null || newest.revision <= last.revision
 		? []
-		: [`Helm does not read record ${newest.revision} above it, so ${last.revision} is the last one for Helm and locks the release.`];
+		: [`Helm does not read the record of revision ${newest.revision}, so revision ${last.revision} counts as the latest and locks the release.`];
 };
 
 const inferredReasons = (history: History, last: Revision, judged: Judged, input: LockInput): readonly string[] => [
-	...(input.clientDead === null ? [] : [`You said that its client is dead: ${input.clientDead}.`]),
+	...(input.clientDead === null ? [] : [`You stated that the Helm client has stopped: ${input.clientDead}.`]),
 	...signsInWords(input, judged),
 	ageInWords(judged.since, input),
 	...(input.clientDead === null ? [thresholdInWords(input, judged.timeout)] : []),
 	...skipped(history, last),
 	...(judged.byClient === 'stale' ? workInWords(judged.verdict, input, last) : []),
 	...(judged.byClient === 'cannot-tell' ? [settledBy(input, judged.since)] : []),
-	...(last.statusSource === 'label' ? ['Its status is known from the label alone: the body was not read.'] : []),
+	...(last.statusSource === 'label' ? ['The status comes from the record\'s label; its body was not read.'] : []),
 ];
 
 /** The evidence for the verdict on a lock, one sentence each, strongest first. */

@@ -6,13 +6,16 @@ import {recordInWords} from '../ledger/words.ts';
 import {writesAsHelm} from '../ledger/writers.ts';
 import type {Movement, Sample, SampledObject, Samples} from './types.ts';
 
-/** Whether a manager of a record or a live object is Helm: its command line (`Helm` on records, `helm` and `helm3` or `helm-v4` on objects, after the name of the program), or a program that uses its library. */
+/**
+ * Matches Helm SDK clients and the Helm CLI. The CLI's field manager is `Helm` on release records, and the binary's
+ * name (`helm`, `helm3`, `helm-v4`) on resources.
+ */
 export const isHelm = (manager: string): boolean => writesAsHelm(manager) || /^helm(?:[\-.34_].*)?$/v.test(manager);
 
-/** Programs that keep writing to objects as long as a cluster runs; what they do says nothing about a client of Helm. */
+/** Controllers write continuously, so their activity says nothing about a Helm client. */
 const controller = /^kube-|controller|operator|injector|autoscaler|scheduler|kubelet|kwok|keda|karpenter|pilot-discovery|vpa-/v;
 
-/** Whether a write tells that somebody works on a release: status and scale are written by controllers, whoever works. */
+/** Ignores status and scale updates, which controllers make whether or not a deploy is running. */
 const tells = ({manager, subresource}: Writer): boolean => isHelm(manager) || (subresource === null && !controller.test(manager));
 
 const isSame = (a: Writer, b: Writer): boolean => a.manager === b.manager && a.operation === b.operation && a.subresource === b.subresource && a.time === b.time;
@@ -22,10 +25,11 @@ const byTime = (a: Writer, b: Writer): number => (millisecondsOf(b.time) ?? 0) -
 type Seen = Pick<SampledObject, 'uid' | 'resourceVersion' | 'writers'>;
 
 /**
-Entries that are new. None is where a write only took fields away, which renews no entry (seen on 1.37.2), and where a second write fell into the same second as the one before.
-
-Controllers take fields of a status away all the time: where one works on the object, such a write is called its own. Else the newest entries stand for it.
-*/
+ * Returns the managedFields entries responsible for a change. No entry is updated if a write only removed fields
+ * (verified on 1.37.2) or happened within the same second as the previous one.
+ * Such a write is attributed to a controller if there is one, since controllers often remove status fields, and
+ * otherwise to the newest entries.
+ */
 const newWriters = (before: Seen | null, {writers}: Seen): readonly Writer[] => {
 	const fresh = writers.filter(writer => before?.writers.every(known => !isSame(known, writer)) ?? true);
 	const [newest] = writers.toSorted(byTime);
@@ -71,10 +75,9 @@ const keyOf = ({kind, namespace, name}: StoredObject): string => `${kind}/${name
 const sampledRecords = ({records}: Sample): ReadonlyMap<string, StoredObject> => new Map(records.map(record => [keyOf(record), record]));
 
 /**
-What moved between two samples of a release's records and of the objects of its newest manifest, what Helm did first.
-
-What controllers write, above all status and scale, is left out: it goes on whether a client lives or not. An object that could not be read in one of the two counts for nothing.
-*/
+ * Lists the changes between two samples of a release's records and resources, Helm's first. Ignores controller writes
+ * and resources that were unreadable in either sample.
+ */
 export const compareSamples = (before: Sample, after: Sample, seconds: number): Samples => {
 	const [first, second] = [sampledRecords(before), sampledRecords(after)];
 	const records = [...new Set([...first.keys(), ...second.keys()])].flatMap(key => movementOf(recordName((second.get(key) ?? first.get(key))!), first.get(key) ?? null, second.get(key) ?? null));

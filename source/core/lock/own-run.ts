@@ -3,31 +3,34 @@ import {millisecondsOf} from '../ledger/times.ts';
 import type {Known} from '../problem/known.ts';
 import {ago} from '../text/times.ts';
 
-/** A Helm that an earlier start of helm-triage began on this machine, as its output file tells. */
+/** A local Helm process started by an earlier helm-triage run, identified by its log file. */
 export type HelmProcess = {
 	readonly pid: number;
 	/** The helm-triage process that started it. Older versions did not record this. */
 	readonly parentPid?: number | undefined;
-	/** Milliseconds since the epoch, by this machine: when its output file was made. */
+	/** When the log file was created, in epoch milliseconds on the local clock. */
 	readonly started: number;
-	/** The last line that it printed, raw; empty where it printed none. */
+	/** The last line of output, unredacted. Empty if there was none. */
 	readonly lastLine: string;
 };
 
-/** An action of ours that Helm was started for and whose end nobody wrote down: the terminal was lost, or we were killed. */
+/** A Helm run with no outcome in the journal, because the terminal was lost or helm-triage was killed. */
 export type OwnRun = {
 	readonly started: number;
-	/** When the journal was read: both times are this machine's. */
+	/** When the journal was read. Like `started`, this uses the local clock. */
 	readonly seen: number;
 	readonly person: string | null;
 	readonly action: string;
-	/** The Helm that still runs for it on this machine; null where none does, which proves nothing: the journal may be shared between machines. */
+	/**
+	 * The local Helm process, if it is still running. Null does not prove that it exited, since the journal may be
+	 * shared between machines.
+	 */
 	readonly helm: HelmProcess | null;
 	/** Set once the outcome has been recovered from Helm's log. */
 	readonly outcome?: {readonly result: string; readonly message: string; readonly logFile: string | null};
 };
 
-/** Milliseconds that may lie between the journal's line and Helm's output file. */
+/** The maximum gap between a journal entry and the creation of Helm's log file. */
 const slack = 10_000;
 
 /** The same limit for runs that are also matched by process ID. */
@@ -42,9 +45,7 @@ export const isRunOf = ({time, pid}: JournalEntry, {started, parentPid}: Pick<He
 /** Whether this entry was written just before Helm started. */
 export const isStart = ({step, result}: JournalEntry): boolean => step === 'run' && result === 'started';
 
-/**
-The last run of Helm that the journal began and did not end, among the entries of one release (oldest first), with the Helm that still runs for it; null where every run has its end.
-*/
+/** Returns a release's last Helm run if it has no recorded outcome. `entries` must be sorted oldest first. */
 export const ownRunOf = (entries: readonly JournalEntry[], running: readonly HelmProcess[], seen: number): OwnRun | null => {
 	const index = entries.findLastIndex(entry => isStart(entry));
 	const start = entries[index];
@@ -62,12 +63,11 @@ export const ownRunOf = (entries: readonly JournalEntry[], running: readonly Hel
 	};
 };
 
-/** Says what became of a run of ours. */
 export const ownRunInWords = ({started, seen, person, action, helm}: OwnRun): string => {
-	const began = `helm-triage began ${action === 'rollback' ? 'a rollback' : `an ${action}`} here ${ago(started, seen, 'sentence')}${person === null ? '' : ` (${person})`}`;
+	const began = `helm-triage started ${action === 'rollback' ? 'a rollback' : `an ${action}`} ${ago(started, seen, 'sentence')}${person === null ? '' : ` (${person})`}`;
 	return helm === null
-		? `${began} and did not see its end; no Helm of it runs on this machine`
-		: `${began}, and its Helm (process ${helm.pid}) still runs on this machine${helm.lastLine === '' ? '' : `: ${helm.lastLine}`}`;
+		? `${began} but recorded no outcome; its Helm process is not running on this machine`
+		: `${began}, and Helm (process ${helm.pid}) is still running on this machine${helm.lastLine === '' ? '' : `: ${helm.lastLine}`}`;
 };
 
 /** Describes the local Helm process that is working on the release, if there is one. */

@@ -3,23 +3,22 @@ import {filledTextAt, isApiObject, objectAt, textAt, textsAt, type ApiObject} fr
 import {latest, millisecondsOf} from '../ledger/times.ts';
 import type {JsonValue} from '../record/types.ts';
 
-/** A pod as far as it may be a client's place: what it is called, what it runs, and from when to when. */
+/** The pod details needed to decide whether it ran a Helm client. */
 export type PodFacts = {
 	readonly namespace: string;
 	readonly name: string;
 	readonly labels: Readonly<Record<string, string>>;
 	readonly annotations: Readonly<Record<string, string>>;
 	readonly images: readonly string[];
-	/** Commands and arguments of its containers, one text each. */
+	/** The command and arguments of each container, joined into one string. */
 	readonly commands: readonly string[];
 	readonly state: 'running' | 'ended';
-	/** Milliseconds since the epoch: the first start of a container that runs now, else of the pod. */
+	/** The earliest start of a running container, or else the pod's start, in epoch milliseconds. */
 	readonly started: number | null;
-	/** When its last container ended; null while one runs. */
+	/** When the last container terminated. Null while the pod is running. */
 	readonly ended: number | null;
 };
 
-/** The starts of containers that run, and the ends of those that do not. */
 const timesOf = (status: ApiObject): {readonly starts: ReadonlyArray<number | null>; readonly ends: ReadonlyArray<number | null>} => {
 	const states = objectsAt(status, 'containerStatuses').map(container => objectAt(container, 'state'));
 	return {
@@ -29,10 +28,9 @@ const timesOf = (status: ApiObject): {readonly starts: ReadonlyArray<number | nu
 };
 
 /**
-Reads a pod as the API gives it; null for anything that is none.
-
-A container that was started anew is another process than the one before, so the start of what runs now counts and not the pod's.
-*/
+ * Returns null if the value is not an API object. Container start times take precedence over the pod's, because a
+ * restarted container is a new process.
+ */
 export const podFacts = (pod: JsonValue): PodFacts | null => {
 	if (!isApiObject(pod)) {
 		return null;

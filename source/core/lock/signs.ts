@@ -9,22 +9,25 @@ import {movementInWords, runnerInWords} from './words.ts';
 import {describeRunningHelm, type OwnRun} from './own-run.ts';
 import type {Runner, Runners, Samples} from './types.ts';
 
-/** What was read for a lock beyond its age. */
+/** Facts collected about a lock, other than its age. */
 export type LockFacts = {
 	readonly samples: Known<Samples>;
 	readonly runners: Known<Runners>;
 	readonly ownRun: Known<OwnRun | null>;
 	readonly work: Known<WorkSeen>;
-	/** When live hook objects were made, milliseconds since the epoch. */
+	/** Creation times of live hook resources, in epoch milliseconds. */
 	readonly hooksMade: ReadonlyArray<{readonly what: string; readonly at: number}>;
 };
 
 const movedSign = ({samples}: LockFacts, now: number | null): LockSigns['moved'] => {
 	const [first] = samples.known ? samples.value.moved : [];
-	return first === undefined ? null : {words: `${movementInWords(first, now)}, while it was watched`, byHelm: first.byHelm};
+	return first === undefined ? null : {words: `${movementInWords(first, now)}, during the activity check`, byHelm: first.byHelm};
 };
 
-/** A pod of one job that names the release is its client; a controller has lost its work if what runs now started later than the record. */
+/**
+ * A job pod that names the release is its client. A controller that restarted after creating the record has abandoned
+ * the operation.
+ */
 const runnerSigns = ({runners, ownRun}: LockFacts, made: number | null, now: number | null): Pick<LockSigns, 'alive' | 'ended'> => {
 	const found: readonly Runner[] = runners.known ? runners.value.found : [];
 	const own = found.filter(({tie}) => tie === 'release');
@@ -41,17 +44,16 @@ const runnerSigns = ({runners, ownRun}: LockFacts, made: number | null, now: num
 	const gone = own.find(({state}) => state === 'ended');
 	const writers = found.filter(({tie}) => tie === 'writer');
 	const restarted = made !== null && writers.length > 0 && writers.every(runner => isYounger(runner, made)) ? writers[0]! : null;
-	const lost = restarted === null ? null : `${runnerInWords(restarted, now)}: that is later than the record, so what made it is gone`;
+	const lost = restarted === null ? null : `${runnerInWords(restarted, now)}, so it restarted after the record was created and the operation is no longer running`;
 	return {alive: null, ended: gone === undefined ? lost : runnerInWords(gone, now)};
 };
 
 const newest = (...works: ReadonlyArray<Omit<LastWork, 'manager'> | null>): LockSigns['lastWork'] => works.filter(work => work !== null).toSorted((a, b) => b.at - a.at)[0] ?? null;
 
 /**
-What speaks for a living client of a pending record, and what for a dead one, beside the record's age.
-
-Helm's own writes after the record was made show how far its client came: to the record itself (it is written before each hook), to the objects of the manifest, to the objects of hooks.
-*/
+ * Gathers evidence of whether the client of a pending revision is still running. Its progress shows in writes to the
+ * release record (updated before each hook), manifest resources and hook resources.
+ */
 export const lockSigns = (pending: Revision, facts: LockFacts, now: number | null): LockSigns => {
 	const {object} = pending.record;
 	const made = millisecondsOf(object.createdAt);
@@ -61,7 +63,7 @@ export const lockSigns = (pending: Revision, facts: LockFacts, now: number | nul
 		moved: movedSign(facts, now),
 		...runnerSigns(facts, made, now),
 		lastWork: newest(
-			...[written === null ? null : {what: `record ${pending.revision}`, at: written}, facts.work.known ? facts.work.value.newest : null, ...facts.hooksMade].filter(work => work !== null).filter(work => isLater(work)),
+			...[written === null ? null : {what: `the record of revision ${pending.revision}`, at: written}, facts.work.known ? facts.work.value.newest : null, ...facts.hooksMade].filter(work => work !== null).filter(work => isLater(work)),
 		),
 	};
 };

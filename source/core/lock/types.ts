@@ -1,6 +1,6 @@
 import type {StoredObject, Writer} from '../object/stored-object.ts';
 
-/** A live object as a sample sees it: enough to tell that it was written, and by whom. */
+/** The metadata needed to detect that a resource changed, and who changed it. */
 export type SampledObject = {
 	readonly address: string;
 	readonly uid: string | null;
@@ -8,55 +8,62 @@ export type SampledObject = {
 	readonly writers: readonly Writer[];
 };
 
-/** Records and objects at one moment. `objects` has null for one that is not there, and no entry for one that could not be read. */
+/**
+ * Release records and resources at one point in time. In `objects`, a missing resource is null and an unreadable one
+ * has no entry.
+ */
 export type Sample = {
 	readonly records: readonly StoredObject[];
 	readonly objects: ReadonlyMap<string, SampledObject | null>;
 };
 
-/** Something that was made, written or taken away between two samples. */
+/** A record or resource that was created, updated or deleted between two samples. */
 export type Movement = {
-	/** `record 3` or an object's address. */
+	/** The release record's label or the resource's address. */
 	readonly what: string;
 	readonly change: 'made' | 'written' | 'taken away';
-	/** Who wrote it, by the server's account; null where it does not say, as of what is gone. */
+	/** The field manager, or null if unknown, as for a deletion. */
 	readonly manager: string | null;
-	/** Milliseconds since the epoch, by the server; null where it does not say. */
+	/** The server time in epoch milliseconds, or null if unknown. */
 	readonly at: number | null;
-	/** Whether the writer works as Helm does, so that a client of Helm lives. */
+	/** Whether the field manager is Helm, which shows that a client is running. */
 	readonly byHelm: boolean;
 };
 
-/** What two samples of a pending release showed. Quiet proves nothing: a client that waits writes nothing. */
+/**
+ * The difference between two samples of a pending release. Inactivity is inconclusive, because a waiting Helm client
+ * writes nothing.
+ */
 export type Samples = {
-	/** Seconds between the two. */
+	/** The time between the samples. */
 	readonly seconds: number;
 	readonly moved: readonly Movement[];
-	/** Objects of the manifest that were sampled both times. */
+	/** The number of resources included in both samples. */
 	readonly objects: number;
 };
 
 /**
-What ties a pod to a pending record.
-
-`release`: the pod names this release, in its command or its labels, and ran while the record was made. `writer`: it is the controller that wrote the record, by the record's own field manager. `time`: a runner of jobs that ran while the record was made, so that the client may have been in it.
-*/
+ * Why a pod is associated with a pending record.
+ * `release`: it names the release in its command or labels, and was running when the record was created.
+ * `writer`: it is the controller named by the record's field manager.
+ * `time`: it is a job runner that was running when the record was created.
+ */
 export type RunnerTie = 'release' | 'writer' | 'time';
 
-/** A pod that may run the client of a lock, or did. */
+/** A pod that may run, or have run, the Helm client that holds a lock. */
 export type Runner = {
-	/** What kind of runner it is, in words: `a GitLab runner`. */
+	/** The display name, such as `a GitLab runner`. */
 	readonly words: string;
 	readonly namespace: string;
 	readonly pod: string;
 	readonly tie: RunnerTie;
 	readonly state: 'running' | 'ended';
-	/** Milliseconds since the epoch: when its present containers started, and when the last of them ended. */
+	/** When the current containers started and the last one terminated, in epoch milliseconds. */
 	readonly started: number | null;
 	readonly ended: number | null;
 };
 
-/** The pods that were found, in which namespaces they were looked for, and what could not be listed. */
+/** The matching pods, the namespaces searched, and the list requests that failed. */
 export type Runners = {
 	readonly found: readonly Runner[];
 	readonly looked: readonly string[];

@@ -12,25 +12,29 @@ import type {Places} from './yaml/composer.ts';
 import {createScan} from './yaml/scan.ts';
 
 /**
-What a text of YAML means to Helm, or why it means nothing. `offset` is where in the text it broke.
-
-`start` is where its content begins, behind comments. `rounded` are the offsets of integers that Helm holds exactly and a number of JavaScript does not; `ambiguous` those of keys that have the text of a key of another type (`1` and `"1"`), of which chance takes one.
-*/
+ * The value that Helm would parse, or an error and its offset. `start` is the offset of the content after leading
+ * comments.
+ * `rounded` lists the offsets of integers that are exact in Helm but lose precision in JavaScript. `ambiguous` lists
+ * those of keys that collide as strings (`1` and `"1"`), where Helm picks one at random.
+ */
 export type ReadYaml =
 	| {readonly ok: true; readonly value: JsonValue; readonly start: number; readonly places: Places | null; readonly rounded: readonly number[]; readonly ambiguous: readonly number[]}
 	| {readonly ok: false; readonly message: string; readonly offset: number};
 
 /**
-Reads the first document of a text as Helm does: with the scanner, the types and the limits of goyaml.v2 under sigs.k8s.io/yaml, checked against these two on the texts of `fixtures/manifests` and on generated ones.
-
-YAML 1.1: an unquoted `y` or `on` is a boolean, `0755` octal, a date text; of duplicate keys the last one wins; a merge key beats the keys before it; keys that are no text become text; what is behind the document does not exist. `hasPlaces` also gives where each part stands, which costs time. A fault's message has nothing of the text, which may hold a secret.
-*/
+ * Parses the first YAML document as Helm does. Verified against go-yaml v2 and sigs.k8s.io/yaml on fixtures and
+ * generated input.
+ * Unquoted `y` and `on` are booleans, `0755` is octal, and dates are strings. The last duplicate key wins, a merge key
+ * overrides earlier keys, all keys become strings, and text after the document is ignored.
+ * `hasPlaces` also records source locations, which is slower. Error messages never quote the input, which may contain
+ * secrets.
+ */
 export function readYaml(text: string, options: {readonly hasPlaces?: boolean} = {}): ReadYaml {
 	try {
 		return read(text, options.hasPlaces ?? false);
 	} catch (error) {
 		if (error instanceof RangeError) {
-			return {ok: false, message: tooDeep, offset: 0}; // The caller stood deep in its own calls
+			return {ok: false, message: tooDeep, offset: 0}; // The call stack overflowed.
 		}
 
 		throw error;
@@ -40,10 +44,10 @@ export function readYaml(text: string, options: {readonly hasPlaces?: boolean} =
 function read(text: string, hasPlaces: boolean): ReadYaml {
 	const forbidden = findForbidden(text.toWellFormed());
 	if (forbidden !== -1) {
-		return {ok: false, message: 'it holds a control character', offset: forbidden};
+		return {ok: false, message: 'control characters are not allowed', offset: forbidden};
 	}
 
-	// A byte order mark is no part of a text; where it is taken away, places still count it.
+	// A byte order mark is skipped, but still counts toward offsets.
 	const mark = text.startsWith('\u{FEFF}') ? 1 : 0;
 	const scan = createScan(text.toWellFormed());
 	scan.position = mark;

@@ -2,11 +2,9 @@ import {resumes} from '../ownership/owner-words.ts';
 import type {Owner} from '../ownership/types.ts';
 import type {RollbackFacts} from './facts.ts';
 
-/** The word on which a lock is taken for one that nobody holds. */
-export const clientDeadNotes = ({clientDead, lock}: Pick<RollbackFacts, 'clientDead' | 'lock'>): readonly string[] => clientDead === null || lock === null || lock.verdict === 'held' ? [] : [`By your word the client that wrote revision ${lock.revision} is dead: ${clientDead}`];
+export const clientDeadNotes = ({clientDead, lock}: Pick<RollbackFacts, 'clientDead' | 'lock'>): readonly string[] => clientDead === null || lock === null || lock.verdict === 'held' ? [] : [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
 
-/** How each tool that manages the release is let go on, each once: the last thing to do. */
-export const resumeNotes = (owners: readonly Owner[]): readonly string[] => [...new Set(owners.map(({tool}) => tool))].map(tool => `When it is done: ${resumes[tool]}.`);
+/** Explains how to resume each tool that manages the release after the action. */
+export const resumeNotes = (owners: readonly Owner[]): readonly string[] => [...new Set(owners.map(({tool}) => tool))].map(tool => `Afterward, ${resumes[tool]}.`);
 
-/** By what a cluster is known that does not say which one it is. */
-export const clusterNotes = ({cluster, world}: Pick<RollbackFacts, 'cluster' | 'world'>): readonly string[] => cluster.uid === null && world === 'cluster' ? ['The uid of namespace kube-system may not be read; the uids of the records stand for the cluster.'] : [];
+export const clusterNotes = ({cluster, world}: Pick<RollbackFacts, 'cluster' | 'world'>): readonly string[] => cluster.uid === null && world === 'cluster' ? ['Cannot read the kube-system namespace UID, so the cluster is identified by its release record UIDs.'] : [];

@@ -2,11 +2,11 @@ import {isCoverText} from './plain-values.ts';
 import {quotedEnd} from './quoted.ts';
 import {wordList} from './word-list.ts';
 
-/** A value found after a name: where it stands, and what kind of place it is. */
+/** The position and syntax of the value in an assignment. */
 export type AssignedValue = {
 	readonly start: number;
 	readonly end: number;
-	/** `quoted` and `rest` (the rest of a line of a config file) are values beyond doubt; `word` may be prose. */
+	/** `quoted` and `rest` (the rest of a config line) are certainly values; `word` may be prose. */
 	readonly place: 'quoted' | 'rest' | 'word';
 };
 
@@ -15,7 +15,7 @@ const proseWords = wordList(`
 	value was will with you your
 `);
 
-/** Whether a line goes on as a sentence and not as a value. */
+/** Whether the text reads as a sentence rather than a value. */
 const isProse = (line: string): boolean => /\s/v.test(line) && line.toLowerCase().split(/\s+/v).some(word => proseWords.has(word.replace(/^\(|[\),.:;]{1,3}$/v, '')));
 
 const lineEndOf = (text: string, start: number): number => {
@@ -27,11 +27,11 @@ const opener = /\\{0,7}["'`]/vy;
 const blockIndicator = /[>\|][+\-]?\d?[\t ]*(?:#[^\n]*)?\n/vy;
 const content = /[^<>]{0,4000}/vy;
 
-// It has no end that could fail to match, so it never goes back.
+// Nothing follows the repeated group, so the pattern cannot backtrack into it.
 
 const word = /(?:\$\([^\n\)]{0,300}\)|\$?\{[^\n\}]{0,300}\}{1,2}|<[^\n<>]{0,300}>|[^\s"\u{26}'\),;<>\\\]`\}])+/vy;
 
-/** A block of lines that are indented more than the line they hang on. */
+/** Reads a YAML block scalar: the lines indented deeper than its key. */
 const blockAt = (text: string, name: number, start: number): AssignedValue | null => {
 	const lineStart = text.lastIndexOf('\n', name - 1) + 1;
 	const margin = /^[\t ]*(?:- +)*/v.exec(text.slice(lineStart, lineStart + 200))?.[0].length ?? 0;
@@ -54,7 +54,7 @@ const blockAt = (text: string, name: number, start: number): AssignedValue | nul
 	return end > from ? {start: from, end, place: 'rest'} : null;
 };
 
-/** A value without quotes that reaches to the end of its line, unless that line is prose or holds more assignments. */
+/** Reads an unquoted value to the end of the line, unless the line is prose or contains more assignments. */
 const restOfLine = (text: string, start: number): AssignedValue | null => {
 	const line = text.slice(start, lineEndOf(text, start)).replace(/\s#[^\n]*$/v, '').trimEnd();
 	word.lastIndex = start;
@@ -70,10 +70,9 @@ const restOfLine = (text: string, start: number): AssignedValue | null => {
 	return length === 0 ? null : {start, end: start + length, place: 'rest'};
 };
 
-/** What may follow a closed quote. */
 const afterQuote = /[\s#\u{26}\),:;<>\\\]\|\}]|$/vy;
 
-/** A value in quotes; where text goes on right behind the closing quote, the quotes belong to a value of a whole line. */
+/** If text directly follows the closing quote, the quotes are part of a value that fills the line. */
 const quotedValue = (text: string, start: number, quote: string, isLineStart: boolean): AssignedValue | null => {
 	const from = start + quote.length;
 	const closed = quotedEnd(text, from, quote);
@@ -86,34 +85,33 @@ const quotedValue = (text: string, start: number, quote: string, isLineStart: bo
 	return end > from ? {start: from, end, place: 'quoted'} : null;
 };
 
-/** A value behind a name in the same quotes: `"--password=value"`. */
+/** Reads a value that shares its quotes with the name: `"--password=value"`. */
 const enclosedValue = (text: string, start: number, quote: string): AssignedValue | null => {
 	const end = quotedEnd(text, start, quote);
 	const inside = end === -1 ? '\n' : text.slice(start, end);
 	return inside === '' || inside.includes('\n') || /[\s\u{26},;][\w\-.]{1,80}[:=]/v.test(inside) ? null : {start, end, place: 'rest'};
 };
 
-/** A list or mapping of any notation: its brackets enclose more than a word. */
+/** Matches the start of a list or map in any notation. */
 const bracket = /[\[\{](?:[\s"'\[\\\]\{\}]|[\w\-.]+\s*[,:=]|$)|\[[^\n\]]*\]/vy;
 
-/** The same right behind a `=`, where a value may start with a bracket. */
+/** A stricter version for use directly after `=`, where a scalar may start with a bracket. */
 const tightBracket = /[\[\{](?:[\s"'\\]|$)|\[[\w ,\-.]*\]/vy;
 
-/** What is known of the place of a value before it is read. */
 export type About = {
-	/** Where the name starts. */
+	/** The offset of the name. */
 	readonly name: number;
-	/** Nothing but indentation stands before the name. */
+	/** Whether only indentation precedes the name. */
 	readonly isLineStart: boolean;
-	/** A bracket or comma does, so that the value ends before the next. */
+	/** Whether the name is in an inline collection, so that the value ends at the next delimiter. */
 	readonly isFlow: boolean;
-	/** It is the content of an element of XML. */
+	/** Whether the value is the content of an XML element. */
 	readonly isTag: boolean;
-	/** The quote before the name, which encloses the value too; null where there is none. */
+	/** The quote that encloses both the name and the value, if any. */
 	readonly enclosing: string | null;
 };
 
-/** The value that stands at a place of a text, after a name and what separates them. */
+/** Reads the value at `start`, which is the offset after the name and its separator. */
 export const valueAt = (text: string, start: number, {name, isLineStart, isFlow, isTag, enclosing}: About): AssignedValue | null => {
 	if (isTag) {
 		content.lastIndex = start;
@@ -152,5 +150,4 @@ export const valueAt = (text: string, start: number, {name, isLineStart, isFlow,
 	return found === '' ? null : {start, end: start + found.length, place: isFlow ? 'rest' : 'word'};
 };
 
-/** Whether a value was hidden before. */
 export const isCovered = (text: string, value: AssignedValue): boolean => isCoverText(text.slice(value.start, value.end));

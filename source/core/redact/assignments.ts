@@ -19,13 +19,12 @@ const spansOfList = (text: string, at: number): Span[] => {
 	return spans;
 };
 
-/** Whether a bracket that opens before a place is not closed before it. */
+/** Whether the preceding text has an unclosed bracket. */
 const isInBrackets = (before: string): boolean => (before.match(/[\[\{]/gv)?.length ?? 0) > (before.match(/[\]\}]/gv)?.length ?? 0);
 
-/** How far before a name is looked for what it stands in. */
 const reach = 60;
 
-/** Whether a bracket, comma or the like before a name ends its value before the next. */
+/** Whether the name is in an inline collection, query string or flag, so that its value ends at the next delimiter. */
 const isInFlow = (before: string): boolean => /[\u{26}?\[\{]\s*\\{0,7}["']?$|-[\-DPX]?$/v.test(before) || (/,\s*\\{0,7}["']?$/v.test(before) && isInBrackets(before));
 
 const aboutOf = (text: string, name: Name, {at, isSure, isTag}: ValueStart): About => {
@@ -35,7 +34,7 @@ const aboutOf = (text: string, name: Name, {at, isSure, isTag}: ValueStart): Abo
 	return {name: name.start, isLineStart: !isSure && startsLine(text, name.start), isFlow, isTag, enclosing: quote};
 };
 
-/** Whether a list stands at a place whose items a name concerns. */
+/** Whether a list starts at this offset and the name suggests that its items are secrets. */
 const isNamedList = (text: string, name: Name, at: number): boolean => /^\[\s{0,40}(?:\\{0,7}["'`]|\])/v.test(text.slice(at, at + 50))
 	&& (name.found === 'secret' || name.found === 'ambiguous' || /s$/iv.test(text.slice(name.start, name.end)));
 
@@ -64,7 +63,10 @@ const spansOfName = (text: string, name: Name, isKept: (name: string) => boolean
 	return isHidden(name.found, secret, isKept) && !isKept(keptField(text.slice(name.start, name.end), secret)) ? [{start: value.start, end: value.end, secret}] : [];
 };
 
-/** Where a text gives a value to a name that says it is secret. The time grows with the text: each place is looked at once, within a bounded distance. */
+/**
+ * Finds values assigned to secret-like names. Runs in linear time: each position is visited once, with bounded
+ * lookaround.
+ */
 export function findAssignments(text: string, isKept: (name: string) => boolean): Span[] {
 	const spans: Span[] = [];
 	for (const name of secretNames(text)) {

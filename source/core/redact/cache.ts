@@ -1,10 +1,13 @@
-/** Remembers the results of a pure function of a text for the newest of them: a screen draws the same lines again and again, and revisions share most documents. */
+/**
+ * Memoizes recent results of a pure string function. The UI redraws the same lines, and revisions share most of their
+ * documents.
+ */
 export type Cache = {
 	readonly get: (text: string, make: (text: string) => string) => string;
 	readonly clear: () => void;
 };
 
-/** Makes an empty cache of at most twice `count` results. Texts of more than `longest` UTF-16 units are not kept. */
+/** Keeps at most twice `count` results, and skips inputs of more than `longest` UTF-16 code units. */
 export const createCache = ({count, longest}: {readonly count: number; readonly longest: number}): Cache => {
 	let young = new Map<string, string>();
 	let old = new Map<string, string>();

@@ -7,7 +7,7 @@ import {isPortField, isSecretKeyName, judge} from './verdict.ts';
 import {leaves} from './walk.ts';
 import {wordList} from './word-list.ts';
 
-/** What a document teaches: secrets that must be found again wherever they stand, and names that must stay readable. */
+/** The secrets to redact wherever they appear, and the names that must stay readable. */
 export type Lesson = {
 	readonly secrets: readonly string[];
 	readonly names: readonly string[];
@@ -15,7 +15,7 @@ export type Lesson = {
 
 const referenceKeys = wordList('secretName configMapName claimName serviceAccountName serviceAccount existingSecret existingClaim ingressClassName storageClassName image');
 
-/** Names of objects and images, by their place. */
+/** Whether the field contains a resource or image name. */
 const isName = (place: Place): boolean => {
 	const path = pathInObject(place);
 	const key = path.at(-1) ?? '';
@@ -29,10 +29,11 @@ const isName = (place: Place): boolean => {
 	return place.object !== null && (isOwnName || isReference || (path.length === 1 && key === 'kind'));
 };
 
-/** Words that stand under a secret-like name by the dozen; only a Secret's own value of this form is looked for everywhere. */
+/**
+ * Plain words are common under secret-like keys, so they are redacted globally only if they come from a Secret's data.
+ */
 const isNoWord = (value: string): boolean => !/^\p{Letter}{1,15}$/v.test(value);
 
-/** Collects what a document teaches. */
 export function collect(tree: Tree, isKept: (name: string) => boolean): Lesson {
 	const secrets: string[] = [];
 	const names: string[] = [];

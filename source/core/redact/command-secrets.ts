@@ -1,7 +1,7 @@
 import {isHidden} from './hide-value.ts';
 import type {Span} from './spans.ts';
 
-/** A way to give a password without a name that tells it. The match is the secret; One of the `hints` must be there. */
+/** `pattern` matches the password itself, and runs only if the text contains one of the `hints`. */
 type Way = {readonly hints: readonly string[]; readonly pattern: RegExp};
 
 const ways: readonly Way[] = [
@@ -20,7 +20,10 @@ const ways: readonly Way[] = [
 
 const anyHint = /-u|--user|mysql|mariadb|mongo|sqlcmd|redis-cli|sshpass|login|password-stdin|htpasswd|password '|identified by|set[\t ]+\$|requirepass|masterauth|auth.pass|primaryauth|-proxy-user/iv;
 
-/** Where command lines and a few config files (curl, database clients, netrc, nginx, Redis) hold a password that only its position tells. */
+/**
+ * Finds passwords that are identified only by their position in a command or config file (curl, database clients,
+ * netrc, nginx, Redis).
+ */
 export const findOnCommands = (text: string): Span[] => {
 	const spans: Span[] = [];
 	if (!anyHint.test(text)) {

@@ -16,16 +16,15 @@ import type {Redactor, RedactorUpdate} from './redactor.ts';
 import {findSecretOnlyValues} from './secret-only-values.ts';
 import {readYaml} from './yaml-tree.ts';
 
-/** By what a text is known that was met before; revisions of a release are mostly alike. */
+/** Identifies documents that were already scanned, since revisions of a release are mostly identical. */
 const digestOf = (text: string): string => createHash('sha1').update(text).digest('base64');
 
 const valueAtPath = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
 
 /**
-Makes the redactor of one session.
-
-`key` is the session's random key, at least 16 bytes; tests, demo and pictures give a fixed one, so that fingerprints stay the same.
-*/
+ * `key` is the session's random fingerprint key, at least 16 bytes. Tests and the demo pass a fixed key to keep
+ * fingerprints stable.
+ */
 export const createRedactor = (key: FingerprintKey): Redactor => {
 	const known = createKnownValues();
 	const kept = createKeptNames();
@@ -43,13 +42,12 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 	const fingerprint = (secret: string): string => fingerprints(known.canonical(secret));
 	const shown = createCache({count: 4000, longest: 4096});
 	const documents = createCache({count: 500, longest: 4_000_000});
-	/** Redacted values by the value and the path that it stands at. */
+	/** Redacted JSON, keyed by the original value and its path. */
 	let values = new WeakMap<object, Map<string, JsonValue>>();
-	/** Documents by their digests, and values, that were learned whole. */
 	const seen = new Set<string>();
 	const met = new WeakSet<object>();
 
-	/** What was shown before something was learned may look different now. */
+	/** Clears the caches, because a new secret or name can change earlier results. */
 	const recordUpdate = (update: RedactorUpdate, isNew: boolean): void => {
 		if (!isNew) {
 			return;
@@ -66,7 +64,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		recordUpdate(['harmless', text], vouched.size !== vouched.add(text).size);
 	};
 
-	/** Values that are rendered only into Secrets, as entries of `valueAtPath`. */
+	/** Values that are rendered only into Secrets, keyed by `toPathValueKey`. */
 	const secretOnly = new Set<string>();
 	const isSecretOnly = (path: readonly string[], text: string): boolean => secretOnly.size > 0 && secretOnly.has(valueAtPath(path, text));
 	const addSecretOnly = (entry: string): void => {
@@ -89,7 +87,6 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 	};
 
-	/** Remembers what was learned: each secret in all of its forms. */
 	function take({secrets, names}: Lesson): void {
 		for (const name of names) {
 			keep(name);

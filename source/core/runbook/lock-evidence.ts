@@ -15,7 +15,7 @@ import type {Confidence, Evidence, Facts} from './types.ts';
 export const lockConfidence = (lock: Lock, facts: Facts): Confidence => lock.verdict === 'cannot-tell' ? 'cannot-tell' : (facts.clientDead === null && signsOf(facts).ended === null ? 'likely' : 'certain');
 
 /** Matches the lock reasons that explain an inconclusive verdict. */
-const undecided = /^(?:Some live resources could not|All resources of revision |(?:What time it is|When the server made it) )/v;
+const undecided = /^(?:Some live resources could not|All resources of revision |The lock's age is unknown )/v;
 
 /** Matches the inconclusive reasons that concern live resources rather than the lock's age. */
 const undecidedByWork = /^(?:Some live resources could not|All resources of revision )/v;

@@ -1,7 +1,10 @@
 import type {Fragment} from '../types.ts';
 import {depths, fragment, fromHelm, fromHelmOrError} from './fragment.ts';
 
-/** A field that may not change, by the words of Kubernetes' own validation, old and new (seen on API server 1.37.2, the older ones in public reports). */
+/**
+ * Kubernetes validation messages for immutable fields. Current ones were verified on 1.37.2; older ones come from
+ * public reports.
+ */
 const immutable = [
 	'updates to statefulset spec for fields other than',
 	'may not change once set',
@@ -17,10 +20,10 @@ const immutable = [
 	'only dynamically provisioned pvc can be resized',
 ] as const;
 
-/** A refusal with the field and the reason right behind it. */
+/** Matches an API validation error followed by its field and reason. */
 const refused = /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/v;
 
-/** The API server, Helm's client or a post-renderer refuses what the chart makes. */
+/** Errors in which the API server, Helm or a post-renderer rejects the rendered chart. */
 export const objectFragments: readonly Fragment[] = [
 	fragment('immutable-field', depths.field, ['field is immutable'], {needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/v}),
 	fragment('immutable-field', depths.field, immutable),
@@ -43,18 +46,18 @@ export const objectFragments: readonly Fragment[] = [
 	fragment('object-invalid', depths.schema, ['yaml parse error on'], {alternatives: ['values-lost']}),
 	fragment('object-invalid', depths.schema, ['error converting yaml to json'], {confidence: 'likely', needs: fromHelm, unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/v, alternatives: ['values-lost']}),
 	fragment('object-invalid', depths.schema, ['is invalid:'], {needs: refused}),
-	// The act alone, where the API server's words are none that are known.
+	// If the API error is not recognized, fall back to the action that failed.
 	fragment('object-invalid', depths.act, ['cannot patch'], {confidence: 'cannot-tell', needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/v, alternatives: ['immutable-field', 'cluster-blocks', 'mixed-writers']}),
 	fragment('object-invalid', depths.act, ['server-side apply failed for object', 'failed to create resource:', 'failed to create patch:'], {confidence: 'cannot-tell', alternatives: ['cluster-blocks', 'immutable-field']}),
 	fragment('object-invalid', depths.act, ['unable to build kubernetes object'], {confidence: 'likely', alternatives: ['removed-api', 'cluster-blocks']}),
-	// Values: what a template needs is not there.
+	// A template needs a value that is missing.
 	fragment('values-lost', depths.template, ['nil pointer evaluating interface {}'], {alternatives: ['values-changed-alone']}),
 	fragment('values-lost', depths.template, ['values don\'t meet the specifications of the schema']),
 	fragment('values-lost', depths.template, ['map has no entry for key'], {needs: /\btemplate:|\bexecuting\s+"|\bat\s+</v}),
 	fragment('values-lost', depths.template, ['error calling'], {confidence: 'likely', needs: />:\s+error\s+calling\s+\w/v, alternatives: ['chart-changed-alone']}),
 	fragment('values-lost', depths.template, ['execution error at'], {confidence: 'likely', needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/v, alternatives: ['chart-changed-alone']}),
 	fragment('values-lost', depths.template, ['nil pointer evaluating'], {confidence: 'likely', needs: /<[^<>]{0,300}\.Values\./v}),
-	// The record itself.
+	// The release record is too large or corrupt.
 	fragment('record-too-large', depths.record, ['too long: must have at most 1048576', 'too long: may not be more than 1048576'], {unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/v}),
 	fragment('record-too-large', depths.record, ['request is too large'], {needs: /etcdserver:\s+request\s+is\s+too\s+large/v}),
 	fragment('record-too-large', depths.record, ['request entity too large'], {needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/v}),
@@ -68,7 +71,7 @@ export const objectFragments: readonly Fragment[] = [
 	fragment('corrupt-record', depths.ledger, ['no revision for release'], {needs: /\bno\s+revision\s+for\s+release\s+"/v}),
 	fragment('corrupt-record', depths.ledger, ['release: already exists'], {confidence: 'likely', needs: /(?:^|[\s:])release:\s+already\s+exists/v, alternatives: ['history-hole', 'mixed-writers']}),
 	fragment('corrupt-record', depths.uninstall, ['you must manually delete the resources'], {alternatives: ['uninstall-stuck']}),
-	// A version of an API that is gone, or a kind that was never there.
+	// The API version was removed, or the kind was never installed.
 	fragment('removed-api', depths.field, ['contains removed kubernetes api'], {}),
 	fragment('removed-api', depths.field, ['unable to build kubernetes objects from current release manifest'], {needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/v, alternatives: ['cluster-blocks']}),
 	fragment('removed-api', depths.connection, ['the server could not find the requested resource'], {confidence: 'likely', needs: fromHelmOrError, alternatives: ['cluster-blocks']}),

@@ -2,11 +2,7 @@ import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import type {RollbackFacts} from '../facts.ts';
 import type {PlannedObject, StopReason} from '../types.ts';
 
-/**
-Every reason for which a rollback's plan stops. Closed: scripts read these codes.
-
-Those in `acknowledgeable` may be lifted one by one (`--acknowledge CODE`); nothing lifts the others but a change of the facts.
-*/
+/** Every reason that can block a plan. Scripts depend on these codes, so never rename or remove one. */
 export const stopCodes = [
 	'bad-name',
 	'target-missing',
@@ -92,7 +88,7 @@ export const stopCodes = [
 
 export type StopCode = typeof stopCodes[number];
 
-/** The stops that a person may acknowledge after reading them. */
+/** Blockers that the user can override with `--acknowledge CODE`. All others must be fixed. */
 export const acknowledgeable: ReadonlySet<StopCode> = new Set<StopCode>([
 	'owned-elsewhere',
 	'deletes-data-absent',
@@ -128,7 +124,7 @@ export const acknowledgeable: ReadonlySet<StopCode> = new Set<StopCode>([
 	'still-listed',
 ]);
 
-/** One thing that speaks against the rollback, before anybody acknowledged it. */
+/** A failed preflight check. */
 export type Stop = {
 	readonly code: StopCode;
 	readonly message: string;
@@ -137,10 +133,9 @@ export type Stop = {
 	readonly isFatal?: boolean;
 };
 
-/** Looks at the facts for stops of one kind. */
 export type FindStops = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => readonly Stop[];
 
-/** A stop as the plan carries it, with what the person acknowledged. */
+/** Adds whether the blocker can be acknowledged, and whether the user has done so. */
 export const toReason = ({isFatal = false, ...stop}: Stop, acknowledged: readonly string[]): StopReason => {
 	const acknowledge = !isFatal && acknowledgeable.has(stop.code) ? stop.code : null;
 	return {...stop, acknowledge, acknowledged: acknowledge !== null && acknowledged.includes(acknowledge)};

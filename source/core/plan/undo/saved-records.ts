@@ -15,12 +15,12 @@ import {
 } from '../saved-plan.ts';
 import type {PlannedPatch} from '../types.ts';
 
-/** A backup as it is read back: what it was made for, and every record as the API gave it. */
+/** A loaded backup: its plan, and every release record exactly as the API returned it. */
 export type Backup = {
 	readonly id: string;
 	readonly plan: SavedPlan;
 	readonly records: readonly StoredRecord[];
-	/** The live objects that were to be written, whole, by address. */
+	/** The original live resources that the plan modified, keyed by address. */
 	readonly objects: ReadonlyMap<string, JsonValue>;
 };
 
@@ -32,7 +32,7 @@ const operations: ReadonlySet<JsonValue> = new Set(['create', 'patch', 'delete']
 
 const isChange = (change: JsonValue): boolean => isMapping(change) && isText(change['path']) && change['from'] !== undefined && change['to'] !== undefined;
 
-/** What a write to a live object has beside what every write has. */
+/** Validates the fields that are specific to a write to a live resource. */
 const isOnObject = (write: Mapping): boolean => {
 	const {target = null, changes = null, disowned = null, owned = null} = write;
 	return isMapping(target) && ['apiVersion', 'kind', 'name', 'uid', 'resourceVersion'].every(key => isText(target[key])) && isTextOrNull(target['namespace'])
@@ -48,7 +48,7 @@ const isWrite = (value: JsonValue): value is Mapping => isMapping(value)
 	&& (value['changes'] as readonly JsonValue[]).every(change => isChange(change))
 	&& (value['subject'] === undefined || value['subject'] === 'record' || (value['subject'] === 'object' && isOnObject(value)));
 
-/** A write as it is planned now: backups of older versions do not say that it was to a record, as all of theirs were. */
+/** Older backups have no `subject`, because all of their writes were to release records. */
 const writeIn = (value: Mapping): PlannedPatch => (value['subject'] === undefined ? {...value, subject: 'record'} : value) as unknown as PlannedPatch;
 
 const planIn = (value: JsonValue): SavedPlan | null => {
@@ -70,12 +70,10 @@ const recordIn = (content: string): StoredRecord | null => {
 	return object === null || !isApiObject(value) ? null : {object, payload: payloadOf(value, object.kind), raw: content};
 };
 
-/** Whether a file of a backup holds a record. What begins with `_` is none, as no object can have such a name, and neither is a live object. */
+/** Kubernetes names cannot start with `_`, so that prefix is reserved for backup metadata. */
 export const isRecordFile = ({name}: {readonly name: string}): boolean => !name.startsWith('_') && !name.startsWith(objectFolder);
 
-/**
-Reads a backup from its files. Problem `input-unreadable`: one that an older helm-triage made without its plan, or files that somebody has changed.
-*/
+/** Returns `input-unreadable` if the backup has no plan, as in older versions, or its files are corrupt. */
 export const readSaved = (id: string, files: ReadonlyArray<{readonly name: string; readonly content: string}>): Result<Backup> => {
 	const stored = parseJson(files.find(({name}) => name === planFile)?.content ?? '');
 	const format = isMapping(stored) ? stored['format'] : undefined;
@@ -85,7 +83,7 @@ export const readSaved = (id: string, files: ReadonlyArray<{readonly name: strin
 
 	const plan = planIn(stored);
 	if (plan === null) {
-		return fail('input-unreadable', `The backup ${id} does not say what it was made for: its ${planFile} is missing or no longer whole.`, 'Its records can still be looked at with `helm-triage decode`, and put back with kubectl.');
+		return fail('input-unreadable', `Cannot restore backup ${id}: ${planFile} is missing or corrupt.`, 'You can still inspect its records with `helm-triage decode` and restore them with kubectl.');
 	}
 
 	const records = files.filter(file => isRecordFile(file)).map(({name, content}) => ({name, record: recordIn(content)}));
@@ -93,7 +91,7 @@ export const readSaved = (id: string, files: ReadonlyArray<{readonly name: strin
 	const objects = new Map(plan.writes.filter(({subject}) => subject === 'object').map(({object}) => [object, parseJson(files.find(({name}) => name === objectFile(object))?.content ?? '')] as const));
 	const lost = objects.entries().find(([, value]) => !isMapping(value));
 	if (lost !== undefined) {
-		return fail('input-unreadable', `The backup ${id} no longer holds ${lost[0]} as it was.`, 'Somebody has changed it since it was written.');
+		return fail('input-unreadable', `The copy of ${lost[0]} in backup ${id} is missing or corrupt.`, 'The backup was modified after it was created.');
 	}
 
 	return broken === undefined
@@ -103,5 +101,5 @@ export const readSaved = (id: string, files: ReadonlyArray<{readonly name: strin
 			records: records.map(({record}) => record!),
 			objects,
 		})
-		: fail('input-unreadable', `${broken.name} in the backup ${id} is no record any more.`, 'Somebody has changed it since it was written.');
+		: fail('input-unreadable', `${broken.name} in backup ${id} is not a valid release record.`, 'The backup was modified after it was created.');
 };
