@@ -3,12 +3,15 @@ import {isCoverText} from './plain-values.ts';
 import {quotedEnd} from './quoted.ts';
 import type {Span} from './spans.ts';
 
-/** How far around its data the kind of a printed object is looked for. */
+/** How many characters before and after `data` are searched for the resource's kind. */
 const reach = 8000;
 
 const opening = /(?<slashes>\\{0,7})"(?<key>data|stringData)\\{0,7}"\s{0,20}:\s{0,20}\{/gv;
 
-/** The place after a quoted text, and the text; null where none starts here. `quote` is the quote with the backslashes of its level. */
+/**
+ * Reads the quoted string at `start`, or returns null if there is none. `quote` includes the backslashes that escape
+ * it.
+ */
 const readQuoted = (text: string, start: number, quote: string): {readonly content: string; readonly from: number; readonly end: number} | null => {
 	if (!text.startsWith(quote, start)) {
 		return null;
@@ -37,10 +40,13 @@ const depthChange = (character: string | undefined): number => {
 	return character === '}' || character === ']' ? -1 : 0;
 };
 
-/** The deepest nesting of a value of data that is followed; the API allows none, so it only bounds the time. */
+/** The API allows no nesting inside `data`, so this limit only bounds the running time. */
 const deepest = 32;
 
-/** The strings and numbers of a printed map that are no keys, at any depth, and where the map ends: before its brace, or where the text was cut off. */
+/**
+ * Finds the string and number values of a serialized map at any depth. `end` is the offset of its closing brace, or of
+ * the point where it was truncated.
+ */
 const valuesOf = (text: string, start: number, quote: string): {readonly spans: readonly Span[]; readonly end: number} => {
 	const spans: Span[] = [];
 	let depth = 0;
@@ -62,7 +68,7 @@ const valuesOf = (text: string, start: number, quote: string): {readonly spans: 
 
 		depth += depthChange(text[at]);
 		if (depth < 0 || text[at] === '"' || text[at] === '\\') {
-			// The map's brace, or a quote of another level: the map was cut off inside of the text that holds it.
+			// Either the map closes here, or a quote from another escaping level shows that it was truncated.
 			break;
 		}
 
@@ -72,7 +78,7 @@ const valuesOf = (text: string, start: number, quote: string): {readonly spans: 
 	return {spans, end: at};
 };
 
-/** The kind that stands after the data, in the same object. */
+/** Finds a `kind` field that follows `data` in the same JSON object. */
 const kindAfter = (text: string, start: number, quote: string): string | null => {
 	let depth = 0;
 	for (let at = start; at < Math.min(text.length, start + reach); at++) {
@@ -98,7 +104,10 @@ const kindAfter = (text: string, start: number, quote: string): string | null =>
 	return null;
 };
 
-/** The kind that stands before the data, in the same object. Braces inside of texts are taken for real ones, which can only hide the kind. */
+/**
+ * Finds a `kind` field that precedes `data` in the same JSON object. Braces inside strings are counted too, so the kind
+ * may be missed.
+ */
 const kindBefore = (text: string, start: number, quote: string): string | null => {
 	const key = `${quote}kind${quote}`;
 	let depth = 0;
@@ -121,7 +130,7 @@ const kindBefore = (text: string, start: number, quote: string): string | null =
 
 const mention = /\bkind:? \\?"?(?<after>\p{Uppercase_Letter}\w+)|Kind[:=] ?"?(?<set>\p{Uppercase_Letter}\w+)|\b(?<before>\p{Uppercase_Letter}\w+)(?:\.[\w.]+)? \\?"[^"]{0,253}" is invalid/gv;
 
-/** The kind that a message names last before it prints the object. */
+/** Finds the last kind that the message mentions before the serialized resource. */
 const kindMentioned = (text: string, start: number): string | null => {
 	let kind: string | null = null;
 	for (const {groups} of text.slice(Math.max(0, start - 2000), start).matchAll(mention)) {
@@ -136,7 +145,7 @@ const isBase64Text = ({secret}: Span): boolean => {
 	return secret === '' || (secret.length % 4 === 0 && text !== null && isReadable(text));
 };
 
-/** The data of Secrets where an error or an annotation prints a whole object as JSON, escaped or not, cut off or not. */
+/** Finds Secret data in a resource that an error or annotation embeds as JSON. The JSON may be escaped or truncated. */
 export const findDumpedData = (text: string): Span[] => {
 	const found: Span[] = [];
 	if (!text.includes('ata"') && !text.includes('ata\\')) {

@@ -11,23 +11,25 @@ import type {Span} from './spans.ts';
 import {findTokens} from './token-shapes.ts';
 import {findInUrls} from './urls.ts';
 
-/** What a session knows. */
+/** The secrets and safe names that the redactor has learned so far. */
 export type Knowledge = {
 	readonly known: KnownValues;
 	readonly kept: KeptNames;
 	/** Whether a chart rendered the value at this path of its values only into Secrets. */
 	readonly isSecretOnly: (path: readonly string[], text: string) => boolean;
-	/** Random-looking words whose place in a document says that they are names, ids or digests. */
+	/** Whether a random-looking string was seen in a field that holds a name, ID or digest. */
 	readonly isVouched: (text: string) => boolean;
 	readonly vouch: (text: string) => void;
 };
 
 const fingerprints = new RegExp(fingerprintPattern.source, 'gv');
 
-/** So long is a fingerprint at most, with its brackets. */
+/** Includes the brackets. */
 const fingerprintLength = 19;
 
-/** The parts of a span outside of the fingerprints that it touches; white space, marks and punctuation between them are no secret. */
+/**
+ * Returns the parts of a span that are not already fingerprints. Parts with only whitespace or punctuation are dropped.
+ */
 const outsideFingerprints = (text: string, span: Span): Span[] => {
 	const start = Math.max(0, span.start - fingerprintLength);
 	const around = text.slice(start, span.end + fingerprintLength);
@@ -52,7 +54,10 @@ const withoutFingerprints = (text: string, spans: readonly Span[]): Span[] => te
 	? spans.flatMap(span => outsideFingerprints(text, span))
 	: [...spans];
 
-/** Secrets known or told by their own form. For places whose values are names or digests. */
+/**
+ * Finds only known secret values and recognizable formats (tokens, PEM blocks, URL credentials). Used for fields that
+ * hold names or digests.
+ */
 export function findSure(text: string, {known, kept}: Knowledge): Span[] {
 	const spans = known.find(text).filter(({start, end}) => !kept.covers(text, start, end));
 	for (const find of [findTokens, findPemBlocks, findInUrls]) {
@@ -64,18 +69,17 @@ export function findSure(text: string, {known, kept}: Knowledge): Span[] {
 	return withoutFingerprints(text, spans);
 }
 
-/** A search that cannot be cut. */
 function whole(text: string, find: (text: string) => readonly Span[]): readonly Span[] {
 	return find(text);
 }
 
-/** Random-looking words that are neither names nor ids. */
+/** Finds random-looking tokens that are not known names or IDs. */
 function unexplained(text: string, {kept, isVouched}: Knowledge): readonly Span[] {
 	const found = findRandomTokens(text);
 	return found.filter(({start, end, secret}) => !isVouched(secret) && !kept.covers(text, start, end));
 }
 
-/** Every secret in a text of any kind: a line, a message, a log, a config file. */
+/** Finds all secrets in unstructured text, such as a message, log or config file. */
 export function findSecrets(text: string, knowledge: Knowledge): Span[] {
 	const {kept} = knowledge;
 	const spans = findSure(text, knowledge);
@@ -94,7 +98,7 @@ export function findSecrets(text: string, knowledge: Knowledge): Span[] {
 	return withoutFingerprints(text, spans);
 }
 
-/** The data of Secrets by lines alone, for what a parser understood otherwise than a reader does. */
+/** Finds Secret data line by line, as a fallback for YAML that parses differently from how it reads. */
 export function findSecretData(text: string): Span[] {
 	return withoutFingerprints(text, findSecretLines(text));
 }

@@ -1,16 +1,16 @@
 import {createHmac} from 'node:crypto';
 
-/** How many hex digits a fingerprint has, and how many where two values of a session would share it. */
+/** Lengths in hex digits. The longer ones are used only to resolve a collision. */
 const lengths = [4, 6, 8, 16] as const;
 
-/** A session's key, or what makes it when the first fingerprint is wanted. */
+/** The session's HMAC key, or a function that creates it on first use. */
 export type FingerprintKey = Uint8Array | (() => Uint8Array);
 
 /**
-Makes the fingerprints of one session: HMAC-SHA256 under the session's key, cut to four hex digits.
-
-Without the key nobody can try values against it, and it does not tell the length. Two values whose first digits agree get more of them, so that equal means equal.
-*/
+ * Creates a function that fingerprints secrets with HMAC-SHA256, truncated to four hex digits.
+ * A fingerprint cannot be brute-forced without the key and does not reveal the secret's length. A collision adds
+ * digits, so equal fingerprints mean equal values.
+ */
 export const createFingerprints = (key: FingerprintKey, onNew?: (secret: string) => void): ((secret: string) => string) => {
 	const known = new Map<string, string>();
 	const owners = new Map<string, string>();

@@ -12,14 +12,14 @@ const percentEncoded = (text: string): string => {
 
 const jsonEscaped = (text: string): string => JSON.stringify(text).slice(1, -1);
 
-/** As Go prints JSON, which Helm's and Kubernetes' errors hold. */
+/** Escapes text like Go's JSON encoder, whose output appears in Helm and Kubernetes errors. */
 const goEscaped = (text: string): string => jsonEscaped(text).replaceAll(/[&<>]/gv, character => String.raw`\u00${character.codePointAt(0)?.toString(16) ?? ''}`);
 
 /**
-The ways in which a secret may stand in a text: as it is, in base64 (both alphabets; with the line feed that `echo` adds), and as quoted by JSON (once and twice), YAML, Go or a URL.
-
-Base64 is given without its padding; a reader takes that along.
-*/
+ * Lists the encodings in which a secret may appear: verbatim, base64 (both alphabets, also with the newline that `echo`
+ * adds), and escaped for JSON (once or twice), YAML, Go or a URL.
+ * Base64 padding is omitted, so the caller must match it separately.
+ */
 export const formsOf = (secret: string): {readonly plain: readonly string[]; readonly encoded: readonly string[]} => {
 	const trimmed = secret.trim();
 	const escaped = jsonEscaped(trimmed);

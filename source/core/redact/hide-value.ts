@@ -4,10 +4,13 @@ import type {NameClass} from './secret-names.ts';
 
 const fingerprints = new RegExp(fingerprintPattern.source, 'gv');
 
-/** Whether a value is a file of its own, as under `session.json`; it is looked at line by line. */
+/** Embedded files, such as the value of `session.json`, are redacted line by line. */
 const isFile = (text: string): boolean => text.includes('\n') || /^[<\[\{]/v.test(text);
 
-/** Whether a value under a name of this class is to be hidden as a whole. Names of objects are kept, but not under the name of a password. */
+/**
+ * Whether the sensitivity of its key requires masking the entire value. Resource names stay readable, except under a
+ * password key.
+ */
 export const isHidden = (found: NameClass, value: string, isKept: (name: string) => boolean): boolean => {
 	const text = value.trim();
 	if (found === 'none' || isReference(text)) {

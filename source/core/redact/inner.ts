@@ -11,32 +11,35 @@ import type {Leaf} from './tree.ts';
 import {judge} from './verdict.ts';
 import {leaves} from './walk.ts';
 
-/** Redaction by structure and by text, each using the other: a manifest holds config files, which hold JSON. */
+/**
+ * Structured and plain-text redaction call each other, because a manifest can embed config files that in turn embed
+ * JSON.
+ */
 export type Inner = {
-	/** A text of any kind, with the YAML or JSON that it may be. As many lines come out as went in. */
+	/** Redacts any text, parsing it if it looks like YAML or JSON. Preserves the line count. */
 	readonly text: (text: string) => string;
 	readonly yaml: (text: string) => string;
 	readonly json: (value: JsonValue, path: readonly string[]) => JsonValue;
 };
 
-/** The deepest that texts are looked for inside of texts. */
 const deepest = 4;
 
 const unchanged: Change = {change: 'none'};
 
 const isJson = (text: string): boolean => /^\s*(?:\{\s*["\}]|\[\s*["\[\]\{])/v.test(text) && /[\]\}]\s*$/v.test(text);
-/** Lines without indentation that YAML has: keys, items, comments, separators, ends of flow collections. */
+/** Matches a line that could be YAML: indented text, a key, list item, comment, document marker or closing bracket. */
 const yamlLine = /^(?:[\s#\]\}]|---(?:\s|$)|\.\.\.$|-(?:\s|$)|["']?[\w$\-.\/]+["']?[\t ]*:(?:\s|$))/v;
 
-/** A line that is a key, with a value or not. */
 const keyLine = /^[\t ]{0,200}(?:-[\t ]{1,20})?["']?[\w$.\/][\w$\-.\/]*["']?:(?:\s|$)/mv;
 
 const isYaml = (text: string): boolean => text.includes('\n') && keyLine.test(text) && text.split('\n').every(line => line === '' || yamlLine.test(line));
 
-/** The most often that a text is looked at again because it changed. */
 const rounds = 4;
 
-/** Looks at a text until that changes nothing, so that redacting twice is redacting once: a name may only show when what stood before it is hidden. */
+/**
+ * Repeats until the text stops changing, which makes redaction idempotent. A sensitive key may only become recognizable
+ * after the text before it is masked.
+ */
 function untilStable(text: string, look: (text: string) => string): string {
 	let before = text;
 	for (let round = 0; round < rounds; round++) {
@@ -51,7 +54,6 @@ function untilStable(text: string, look: (text: string) => string): string {
 	return before;
 }
 
-/** Makes the two from what a session knows and its fingerprints. */
 export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) => string): Inner => {
 	const isKept = (name: string): boolean => knowledge.kept.has(name);
 
@@ -99,7 +101,7 @@ export const createInner = (knowledge: Knowledge, fingerprint: (secret: string) 
 		text: text => inside(text, depth),
 	});
 
-	/** A text, first by its structure where it has one, then as it stands. */
+	/** Redacts by structure first, if there is any, and then as plain text. */
 	const inside = (text: string, depth: number): string => untilStable(text, (before) => {
 		const hasStructure = before.length > 4 && depth <= deepest && (isJson(before) || isYaml(before)) && needsLook(before, knowledge);
 		return cover(hasStructure ? documents(before, depth + 1) : before);

@@ -4,7 +4,7 @@ import {isWordy} from './plain-values.ts';
 import {endOf, startsLine} from './value-start.ts';
 import {wordList} from './word-list.ts';
 
-/** What messages say of a password. */
+/** Words that describe a credential in messages, as in "password: expired". */
 const statusWords = wordList(`
 	absent accepted bad blank changed denied disabled empty enabled error expired failed failure incorrect invalid mismatch missing none null ok optional rejected required reset set short unauthorized
 	unknown unset valid weak wrong
@@ -12,7 +12,7 @@ const statusWords = wordList(`
 
 const clauseEnd = /[\t ]*(?:[\),;]|\r?\n|$)/vy;
 
-/** Whether a word in the middle of a line is a value, and none of a sentence that goes on. */
+/** Whether a word in the middle of a line is an assigned value rather than part of a sentence. */
 const isValueWord = (text: string, {found}: Name, {start, end}: AssignedValue): boolean => {
 	const word = text.slice(start, end);
 	if (/^\d{1,5}$/v.test(word)) {
@@ -22,7 +22,7 @@ const isValueWord = (text: string, {found}: Name, {start, end}: AssignedValue): 
 	return /[\W\d_]/v.test(word) ? found === 'secret' || !isWordy(word) : found === 'secret' && endOf(clauseEnd, text, end) !== -1 && !statusWords.has(word.toLowerCase());
 };
 
-/** Whether a value is one: no word of a sentence, and no count in a list of counts. */
+/** Rejects false matches: words of a sentence, and numbers in a list of counts. */
 export const isValue = (text: string, name: Name, value: AssignedValue): boolean => {
 	if (value.place === 'word') {
 		return isValueWord(text, name, value);

@@ -3,7 +3,7 @@ import {isList} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Leaf, Tree} from './tree.ts';
 
-/** The deepest nesting that is followed; what lies deeper is looked at as text. */
+/** Values nested more deeply are redacted as plain text. */
 const deepest = 200;
 
 const kindOf = (value: JsonValue): Leaf['kind'] => {
@@ -14,7 +14,9 @@ const kindOf = (value: JsonValue): Leaf['kind'] => {
 	return typeof value === 'number' ? 'number' : 'other';
 };
 
-/** Numbers the scalars of a JSON value in the order of its keys, so that a second pass over the value finds them again. */
+/**
+ * Converts JSON to a tree. Scalars are numbered in traversal order so that `replaceJsonScalars` can find them again.
+ */
 export function treeOfJson(value: JsonValue): Tree {
 	let id = 0;
 	const leafOf = (text: string, kind: Leaf['kind']): Tree => ({type: 'leaf', text, kind, id: id++});
@@ -48,7 +50,7 @@ export function treeOfJson(value: JsonValue): Tree {
 	return convert(value, 0);
 }
 
-/** The same value with some of its scalars replaced by texts, by their numbers. */
+/** Returns the value with scalars replaced. `replacements` is keyed by the IDs that `buildJsonTree` assigns. */
 export function replaceInJson(value: JsonValue, replacements: ReadonlyMap<number, string>): JsonValue {
 	let id = 0;
 

@@ -1,22 +1,21 @@
 /** Names that stay readable although they equal a Secret's value. */
 export type KeptNames = {
-	/** Adds a name; an image's reference adds its parts too. True when it was new. */
+	/** Adds a name and, for an image reference, its components. Returns true if the name was new. */
 	readonly add: (name: string) => boolean;
 	readonly has: (text: string) => boolean;
-	/** Whether a part of a text lies inside of a kept name that stands there. */
+	/** Whether the range lies within an occurrence of an allowlisted name. */
 	readonly covers: (text: string, start: number, end: number) => boolean;
 };
 
-/** The entry for a value that stays readable only under this key, so that it cannot expose an equal password. */
+/** Builds an allowlist entry that applies only under this key, so that it cannot expose an identical password. */
 export const keptField = (key: string, value: string): string => `${key}=${value}`;
 
-/** What may belong to a name: a label of DNS, a DNS name, a reference to an image. */
+/** The characters allowed in a DNS label, a DNS name and an image reference. */
 const alphabets = [/[\-0-9a-z]/iv, /[\w\-.]/iv, /[\w\-.\/:@]/iv] as const;
 
-/** The longest name that is looked for around a place. */
+/** How many characters on each side of a match are searched for an enclosing name. */
 const longest = 300;
 
-/** Makes an empty memory of names. */
 export const createKeptNames = (): KeptNames => {
 	const names = new Set<string>();
 	return {

@@ -4,25 +4,25 @@ import {formsOf} from './forms.ts';
 import {isPlainVocabulary} from './vocabulary.ts';
 import type {Span} from './spans.ts';
 
-/** The shortest value that is looked for everywhere; shorter ones are hidden only in their own place. */
+/** Shorter secrets are masked only in the field that defines them, not wherever they occur. */
 export const shortest = 8;
 
-/** So much of a longer value is enough to know it: what was cut off for a screen or a message is found too. */
+/** A prefix of this length counts as a match, so that truncated secrets are found too. */
 const enough = 64;
 
-/** What a session knows to be secret, and finds again wherever it stands. */
+/** An index of known secret values that finds them in any text. */
 export type KnownValues = {
-	/** Adds a secret. True when it was new. */
+	/** Adds a secret. Returns true if it was new. */
 	readonly add: (secret: string) => boolean;
-	/** The secret that a text stands for in any of its forms; the text itself when it is not known. */
+	/** Maps any encoding of a known secret back to that secret. Other text is only trimmed. */
 	readonly canonical: (text: string) => string;
-	/** Where secrets stand in a text. The time grows with the text, hardly with the number of secrets. */
+	/** Finds all known secrets. The running time depends on the text's length and barely on the number of secrets. */
 	readonly find: (text: string) => Span[];
 };
 
 type Form = {readonly text: string; readonly secret: string; readonly encoded: boolean};
 
-/** How many buckets sort the places of a text, by their next four characters, into those where a secret may start and the rest. */
+/** Size of the hash filter that uses the next four characters to rule out offsets where no secret starts. */
 const bucketCount = 0x1_00_00;
 
 const bucketOf = (text: string, index: number): number =>
@@ -31,7 +31,10 @@ const bucketOf = (text: string, index: number): number =>
 const isLetter = (code: number): boolean => (code >= 97 && code <= 122) || (code >= 65 && code <= 90);
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;
 
-/** A word or number counts only where it stands by itself: `postgres` is not in `postgresql`, nor 12345678 in a longer number. */
+/**
+ * Words and numbers must match in full: `postgres` does not match in `postgresql`. Returns a test for characters that
+ * would continue the token, or null if no boundary is required.
+ */
 const standsAlone = (form: string): ((code: number) => boolean) | null => {
 	if (/^\p{Letter}{1,15}$/v.test(form)) {
 		return isLetter;
@@ -40,10 +43,10 @@ const standsAlone = (form: string): ((code: number) => boolean) | null => {
 	return /^\d+$/v.test(form) ? isDigit : null;
 };
 
-/** Whether a match is the key of a mapping or the scheme of a URL; only words can be. */
+/** Whether the word ending at `end` is a mapping key or URL scheme. */
 const isKeyPlace = (text: string, end: number): boolean => /^\\*["']?\s?(?::|=(?!=))/v.test(text.slice(end, end + 8));
 
-/** How far a text goes on like a form, from its start. */
+/** Returns how many characters match. The first `minIndexedSecretLength` are assumed to be equal. */
 const agreement = (text: string, start: number, form: string): number => {
 	let length = Math.min(shortest, form.length);
 	while (length < form.length && text.charCodeAt(start + length) === form.charCodeAt(length)) {
@@ -53,7 +56,6 @@ const agreement = (text: string, start: number, form: string): number => {
 	return length;
 };
 
-/** Makes an empty memory of secrets. */
 export const createKnownValues = (): KnownValues => {
 	const forms = new Map<string, Form>();
 	const byStart = new Map<string, Form[]>();

@@ -1,16 +1,14 @@
 import {nameClass, secretHint, type NameClass} from './secret-names.ts';
 
-/** Letters, digits, and `_ - .` between them. */
 const isNameCharacter = (character: string | undefined): boolean => character !== undefined
 	&& ((character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') || character === '_' || character === '-' || character === '.');
 
-/** The longest name that is looked at. */
 const longest = 120;
 
-/** A name in a text with what says something about its value. */
+/** The position of a key in text. `found` is its sensitivity. */
 export type Name = {readonly start: number; readonly end: number; readonly found: NameClass};
 
-/** `checksum/NAME` is no secret, and `DOMAIN/NAME-secret` names one. */
+/** In annotations, `checksum/NAME` holds a digest and `DOMAIN/NAME-secret` holds the name of a Secret. */
 const inAnnotation = (text: string, start: number, found: NameClass): NameClass => {
 	const before = text[start - 1] === '/' ? text.slice(Math.max(0, start - 80), start) : '';
 	if (/checksums?\/$/v.test(before)) {
@@ -35,11 +33,7 @@ const nameAround = (text: string, index: number, length: number): Name => {
 	return {start, end, found: inAnnotation(text, start, nameClass(name))};
 };
 
-/**
-The names in a text that may say something about their values, each looked at once; of most of them the class is `none`.
-
-@yields Where a name stands, and its class.
-*/
+/** Finds each key that might be sensitive, once. Most turn out to have sensitivity `none`. */
 export function * secretNames(text: string): Generator<Name> {
 	let at = 0;
 	while (at < text.length) {

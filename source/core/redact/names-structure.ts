@@ -1,15 +1,18 @@
 import {secretNames} from './names-in-text.ts';
 import {endOf} from './value-start.ts';
 
-/** After a name: a mapping, list or block, whose parts its class may concern. */
+/** Matches the start of a mapping, list or block scalar after a key. */
 const container = /["']?[\t ]{0,8}:[\t ]{0,8}(?:#[^\n]{0,200})?[\n\r\u{21}\u{26}>\[\{\|]/vy;
-/** After a flag: another item of its list. */
+/** Matches the start of the next list item after a flag. */
 const nextItem = /\\{0,7}["']\s{0,8},|["']?\r?\n[\t ]*-/vy;
-/** Before a name: it is the value of a `name:`. After it: the value comes from elsewhere. */
+/** Matches a preceding `name:` or similar key, as in a container's `env` entry. */
 const isNamed = /(?:name|key|header|parameter|variable)["']?[\t ]{0,8}:[\t ]{0,8}["']?$/iv;
 const comesFromElsewhere = /["']?[\t ]*\r?\n[\t ]*valueFrom/vy;
 
-/** Whether a text holds a name that concerns more than the value right behind it, which a structure alone tells. */
+/**
+ * Whether the text has a sensitive key whose value can only be located by parsing, such as a nested mapping or an `env`
+ * entry.
+ */
 export function namesStructure(text: string): boolean {
 	const hasValues = /value["']?\s{0,8}:/iv.test(text);
 	for (const {start, end, found} of secretNames(text)) {

@@ -4,17 +4,17 @@ import type {Span} from './spans.ts';
 const opening = /-----BEGIN [ 0-9A-Z]{1,60}-----/gv;
 const closing = /-----END [ 0-9A-Z]{1,60}-----/gv;
 
-/** White space and the escapes of it, in JSON once or twice, that lie between the marks and the key. */
+/** Matches literal or JSON-escaped whitespace between the PEM header and body. */
 const padding = /(?:\s|\\{1,7}[nrt])+/vy;
 
-/** The digits of a key without what an encoding put between them, so that one key has one fingerprint. */
+/** Removes literal and escaped whitespace, so that a key has the same fingerprint in every encoding. */
 const digitsOf = (body: string): string => body.replaceAll(/\\{1,7}[nrt]|\s/gv, '');
 
 /**
-Where keys and certificates in PEM form stand. The marks stay: they say what it is.
-
-Certificates are no secret, but as good as a fingerprint to a reader. A block without its end is hidden to the end of the text.
-*/
+ * Finds the bodies of PEM blocks. The BEGIN and END lines stay readable, and an unterminated block extends to the end
+ * of the text.
+ * Certificates are included: they are not secret, but a fingerprint is just as useful to a reader.
+ */
 export const findPemBlocks = (text: string): Span[] => {
 	const spans: Span[] = [];
 	if (!text.includes('-----BEGIN ')) {

@@ -1,9 +1,9 @@
 import {nameClass} from './secret-names.ts';
 
-/** A fingerprint of ours, wherever it stands; never replaced again. */
+/** Matches a fingerprint, which must never be redacted again. */
 export const fingerprintPattern = /⟨#[0-9a-f]{4,16}⟩/v;
 
-/** A value that was hidden before, with the marks of its further lines. */
+/** Whether the text is only a fingerprint and its continuation markers. */
 export const isCoverText = (text: string): boolean => /^\s*⟨#[0-9a-f]{4,16}⟩(?:[\s⋮]|\\{1,7}[nrt])*$/v.test(text);
 
 const switches: ReadonlySet<string> = new Set([
@@ -12,7 +12,10 @@ const switches: ReadonlySet<string> = new Set([
 
 export const isSwitch = (value: string): boolean => switches.has(value.trim().toLowerCase());
 
-/** `$(NAME)`, `${NAME}`, `$NAME`; templates, jsonpaths; `<placeholder>`; formats; masks; the header of a YAML block. */
+/**
+ * Variables (`$(NAME)`, `${NAME}`, `$NAME`), templates, JSONPath, `<placeholder>`, format verbs, masks and YAML block
+ * headers.
+ */
 const references: readonly RegExp[] = [
 	/^\$\([^\)]*\)$/v,
 	/^\$\{[\w\-.:]*\}$/v,
@@ -32,37 +35,36 @@ const references: readonly RegExp[] = [
 	/^[\(\[]?redacted[\)\]]?$/iv,
 ];
 
-/** References into a vault, a file or the environment by their scheme. */
+/** Matches a reference to a secret store, file or environment variable by its scheme. */
 const vaultReference = /^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-.\/:=?]+$/iv;
 const cloudSecret = /^(?:arn:aws[\w\-]*:(?:secretsmanager|ssm|kms):|projects\/[\w\-]+\/secrets\/)/v;
 
 const path = /^(?:\/|\.{1,2}\/|~\/)[\w\-.]+(?:\/[\w\-.]+)+\/?$|^\/[\w\-]+\.\w{1,5}$/v;
 const keyFile = /^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/v;
 
-/** Whether a value says where a secret is, or that there is none, and so is no secret itself. */
+/** Whether the value is a placeholder or points to a secret, rather than being one. */
 export const isReference = (value: string): boolean => {
 	const text = value.trim();
 	return isSwitch(text) || isCoverText(text)
 		|| (text.length <= 300 && [...references, vaultReference, cloudSecret, path, keyFile].some(pattern => pattern.test(text)));
 };
 
-/** A word, with a digit at its end or not; the name of an algorithm; a short number. */
+/** Matches a word with an optional trailing digit, an algorithm name or a short number. */
 const plainPart = /^(?:\p{Letter}{1,24}\d?|(?:sha|md|aes|rsa|rs|hs|es|ps|ed|secp|tls|v|base|utf|ipv|http|oauth)\d{1,5}|\d{1,3})$/iv;
 
-/** Whether a value is made of plain words and short numbers, as a mode, a method or a licence is. */
+/** Whether the value consists of ordinary words and short numbers, like a mode, method or license name. */
 export const isWordy = (value: string): boolean => value.length <= 120 && value.split(/[ ,\-.\/:_]+/v).every(part => part === '' || plainPart.test(part));
 
-/** Whether a value can be the name of a Kubernetes object, with its namespace or not. */
+/** Whether the value could be a Kubernetes resource name, optionally prefixed with a namespace. */
 export const isObjectName = (value: string): boolean => value.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?)?$/v.test(value);
 
-/** How keys in a Secret are called beside passwords and tokens. */
+/** Matches common Secret keys other than passwords and tokens. */
 const nameOfKey = /^key$|(?:^|[\-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iv;
 
-/** Whether a value is the name of a key in a Secret and no secret: `postgres-password`, `tls.key`, `username`. */
+/** Whether the value looks like the name of a key in a Secret, such as `postgres-password`, `tls.key` or `username`. */
 export const isKeyName = (value: string): boolean => value.length <= 60 && /^[\w\-.]+$/v.test(value)
 	&& (nameClass(value) !== 'none' || keyFile.test(value) || nameOfKey.test(value));
 
-/** Whether a value is a number. */
 export const isNumber = (value: string): boolean => /^[+\-]?\d[\d,._]*$/v.test(value);
 
 export const isPort = (value: string): boolean => /^[1-9]\d{0,4}$/v.test(value) && Number(value) <= 65_535;

@@ -1,4 +1,4 @@
-/** The longest quoted text that is looked at, in UTF-16 units. */
+/** In UTF-16 code units. */
 const longest = 65_536;
 
 const slashesBefore = (text: string, at: number): number => {
@@ -11,10 +11,10 @@ const slashesBefore = (text: string, at: number): number => {
 };
 
 /**
-Where a quoted text ends, given where it starts and the quote with the backslashes before it; -1 where nothing closes it.
-
-JSON inside of JSON has its quotes escaped once more at each level: `"`, `\"`, `\\\"`. More backslashes than the opening quote's belong to a quote in the value, unless they are backslashes at its end. In single quotes a doubled quote is one.
-*/
+ * Returns the offset of the closing quote, or -1. `opener` is the opening quote with its escaping backslashes.
+ * Each level of nested JSON escapes quotes once more. A quote with more backslashes than `opener` is part of the value,
+ * unless the value itself ends in a backslash. Inside single quotes, a doubled quote is an escape.
+ */
 export const quotedEnd = (text: string, start: number, opener: string): number => {
 	const step = 2 * opener.length;
 	for (let at = text.indexOf(opener, start); at !== -1 && at - start <= longest; at = text.indexOf(opener, at + 1)) {

@@ -5,15 +5,14 @@ import type {Span} from './spans.ts';
 
 const run = /[\w+\-\/]{20,}={0,2}/gv;
 
-/** What makes a long hex or base64 harmless: names of digests, revisions and ids. */
+/** Words that label a long hex or base64 string as a digest, revision or ID. */
 const harmlessWords: ReadonlySet<string> = wordList(`
 	digest digests checksum checksums sha sha1 sha256 sha512 md5 commit revision rev hash uid uuid guid etag fingerprint version image tag integrity thumbprint oid trace gitsha gitcommit public pubkey ssh-rsa ssh-ed25519 ecdsa-sha2-nistp256
 `);
 
-/** The name or word right before a token, with what separates them: `checksum/config: `, `commit `, `sha256:`. */
+/** Matches the label and separator before a token, such as `checksum/config: `, `commit ` or `sha256:`. */
 const nameBefore = /(?:^|[\s"'\(,@\[\{])\\*["']?([\w\-.\/]{2,80})\\*["']?(?:\s?[:=@]\s?|\s|@)\\*["']?$/v;
 
-/** Whether a name is that of a digest, a revision or an id. */
 export const harmlessName = (name: string): boolean => {
 	const words = wordsOf(name);
 	return harmlessWords.has(name.toLowerCase()) || words.at(-1) === 'id' || words.some(word => harmlessWords.has(word));
@@ -30,14 +29,16 @@ const isNamedHarmless = (before: string): boolean => {
 
 const isCalm = (segment: string): boolean => /\p{Lowercase_Letter}{3}/v.test(segment) && !looksRandom(segment.padEnd(20, 'a'));
 
-/** Whether a run is a file's path: it starts at a root or goes on from one, and half of its parts are words. */
+/**
+ * Whether the token is a file path: it is absolute or continues a path, and at least half of its segments are words.
+ */
 const isPath = (token: string, before: string): boolean => {
 	const segments = token.split('/').filter(segment => segment !== '');
 	const isRooted = token.startsWith('/') || (token.includes('/') && /[\w.~]\/?$/v.test(before));
 	return isRooted && segments.length > 1 && segments.filter(segment => isCalm(segment)).length * 2 >= segments.length;
 };
 
-/** Whether a run is a part of a host name, of a URL's path, of an image's reference or of a file's path. */
+/** Whether the token is part of a host name, URL path, image reference or file path. */
 const isAddress = (text: string, start: number, token: string): boolean => {
 	const end = start + token.length;
 	if (/^\.[\-0-9a-z]+(?:\.[\-0-9a-z]+)*\.[a-z]{2,}/v.test(text.slice(end, end + 120))) {
@@ -49,7 +50,10 @@ const isAddress = (text: string, start: number, token: string): boolean => {
 	return url === null ? /[\w\-.]\/[\w\-.\/]*:[\w\-.]*$/v.test(before) || isPath(token, before) : !url.includes('?');
 };
 
-/** Where runs of high entropy stand that nothing around them explains: keys and tokens of unknown makers, and base64. */
+/**
+ * Finds high-entropy strings, such as keys and tokens of unknown formats, unless their context shows that they are
+ * harmless.
+ */
 export function findRandomTokens(text: string): Span[] {
 	const spans: Span[] = [];
 	for (const {0: token, index: start} of text.matchAll(run)) {

@@ -1,16 +1,15 @@
-/** `8-4-4-4-12` hex digits: a uid, which says nothing. */
 const uuid = /^\p{ASCII_Hex_Digit}{8}(?:-\p{ASCII_Hex_Digit}{4}){3}-\p{ASCII_Hex_Digit}{12}$/v;
 
-/** A time as digits: `20261130T023800Z`. */
+/** Matches a timestamp such as `20261130T023800Z`. */
 const timestamp = /^(?:19|20)\d{6}T\d{6}Z?\d*$/v;
 
-/** Four consonants in a row do not make a word, nor do few vowels. */
+/** Requires at least 25% vowels and no run of five consonants. */
 const isPronounceable = (letters: string): boolean => {
 	const vowels = letters.match(/[aeiouy]/giv)?.length ?? 0;
 	return vowels / letters.length >= 0.25 && !/[^aeiouy]{5}/iv.test(letters);
 };
 
-/** Which part of a text is made of what can be words. */
+/** Returns the fraction of the text that consists of pronounceable words. */
 const shareOfWords = (text: string, pattern: RegExp): number => {
 	let length = 0;
 	for (const [run] of text.matchAll(pattern)) {
@@ -30,7 +29,10 @@ const kindOf = (character: string): Kind => {
 	return character >= 'a' ? 'small' : 'capital';
 };
 
-/** How often a text changes between capitals, small letters and digits, and which of these it has. */
+/**
+ * Measures how often the text switches between uppercase letters, lowercase letters and digits, and which of them
+ * occur.
+ */
 const restlessness = (text: string): {readonly rate: number; readonly kinds: ReadonlySet<Kind>} => {
 	const kinds = new Set<Kind>();
 	let changes = -1;
@@ -52,10 +54,10 @@ const restlessness = (text: string): {readonly rate: number; readonly kinds: Rea
 const word = /\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}/gv;
 
 /**
-Whether letters and digits alternate as in a random text and not as in words.
-
-Random base62 changes its kind at 62 % of its places, `requiredDuringScheduling` at 17 %. `least` is the rate for a text of all three kinds.
-*/
+ * Whether character classes alternate as often as in random text. Random base62 switches at 62% of positions,
+ * `requiredDuringScheduling` at 17%.
+ * `minRate` applies to text that contains all three classes.
+ */
 const isRestless = (text: string, least: number): boolean => {
 	const {rate, kinds} = restlessness(text);
 	if (kinds.size === 3) {
@@ -71,7 +73,7 @@ const isRestless = (text: string, least: number): boolean => {
 		: rate > 0.36 && shareOfWords(text, word) < 0.4;
 };
 
-/** Characters of a text that are judged at once: an archive in base64 is random in each of its parts. */
+/** Long text is evaluated in chunks, since every part of a base64 archive looks random. */
 const longest = 4096;
 
 const piecesOf = (text: string): readonly string[] => {
@@ -79,14 +81,13 @@ const piecesOf = (text: string): readonly string[] => {
 	return Array.from({length: count}, (_, index) => text.slice(index * longest, index === count - 1 ? text.length : (index + 1) * longest));
 };
 
-/** Hex digits as a key or digest has them. */
 const isHex = (segment: string): boolean => segment.length >= 24 && /^\p{ASCII_Hex_Digit}+$/v.test(segment) && /\d/v.test(segment) && /\p{Letter}/v.test(segment);
 
 /**
-Whether a run of letters, digits and `+ / _ - =` of twenty or more looks like a key or token: high entropy, no words, no name with a hash at its end, no uid.
-
-Names of Kubernetes objects carry hashes of at most ten characters, ids of cloud objects hex of at most 17; both stay.
-*/
+ * Whether a string of at least 20 letters, digits and `+ / _ - =` looks like a key or token, rather than words, a UID
+ * or a name with a hash suffix.
+ * Hashes in Kubernetes names (up to 10 characters) and cloud resource IDs (up to 17 hex digits) do not count as random.
+ */
 export const looksRandom = (token: string): boolean => {
 	if (token.length < 20 || uuid.test(token) || timestamp.test(token)) {
 		return false;

@@ -4,22 +4,22 @@ import type {Leaf} from './tree.ts';
 import {leaves} from './walk.ts';
 import {readYaml, type Scalar} from './yaml-tree.ts';
 
-/** What becomes of a scalar: nothing, a fingerprint for the whole, or a text of as many lines. */
+/** A scalar is left unchanged, replaced by a fingerprint (`cover`), or replaced by text with the same line count. */
 export type Change =
 	| {readonly change: 'none'}
 	| {readonly change: 'cover'; readonly fingerprint: string}
 	| {readonly change: 'text'; readonly text: string};
 
-/** How scalars and comments are looked at. */
+/** Callbacks that redact scalars and comments. */
 export type Look = {
 	readonly scalar: (leaf: Leaf, place: Place) => Change;
-	/** Gives a text of as many lines. */
+	/** Must preserve the line count. */
 	readonly text: (text: string) => string;
 };
 
 type Edit = {readonly start: number; readonly end: number; readonly replacement: string};
 
-/** The part of a block scalar without the white space around it. */
+/** Returns the range of a block scalar without surrounding whitespace. */
 const bodyOf = (source: string): {readonly from: number; readonly to: number} => {
 	const from = source.search(/\S/v);
 	return {from: Math.max(0, from), to: source.trimEnd().length};
@@ -35,7 +35,7 @@ const coverEdit = (text: string, {start, end, style}: Scalar, fingerprint: strin
 	return {start: start + quotes, end: end - quotes, replacement: coverOf(text.slice(start + quotes, end - quotes), fingerprint)};
 };
 
-/** Looks at the lines of a block scalar without their indentation, and puts it back. */
+/** Redacts a block scalar with its indentation removed, then restores the indentation. */
 function blockEdit(text: string, {start, end}: Scalar, look: Look['text']): Edit {
 	const lines = text.slice(start, end).split('\n');
 	let margin = Infinity;
@@ -52,7 +52,7 @@ function blockEdit(text: string, {start, end}: Scalar, look: Look['text']): Edit
 
 const escapeSingle = (text: string): string => text.replaceAll('\'', '\'\'');
 
-/** A flow scalar with a changed text. */
+/** Replaces a single-line scalar, preserving its quoting style. */
 const flowEdit = (text: string, {start, end, style}: Scalar, before: string, changed: string): Edit => {
 	switch (style) {
 		case 'double': {
@@ -69,7 +69,10 @@ const flowEdit = (text: string, {start, end, style}: Scalar, before: string, cha
 	}
 };
 
-/** A flow scalar over several lines is looked at as it stands in its source, so that it keeps them; where only its text without breaks gives a secret away, that stands on the first. */
+/**
+ * Redacts a multiline flow scalar in its source form to preserve line breaks. If a secret is only detected after
+ * folding, the redacted text goes on the first line.
+ */
 function foldedEdit(text: string, {start, end, style}: Scalar, changed: string, look: Look['text']): Edit {
 	const quotes = style === 'plain' ? 0 : 1;
 	const source = text.slice(start + quotes, end - quotes);
@@ -77,7 +80,6 @@ function foldedEdit(text: string, {start, end, style}: Scalar, changed: string, 
 	return {start: start + quotes, end: end - quotes, replacement: seen === source ? coverOf(source, changed.replaceAll('\n', ' ')) : seen};
 }
 
-/** The edit of a scalar; null for none. */
 function editOf(text: string, look: Look, scalar: Scalar, {leaf, change}: {readonly leaf: Leaf; readonly change: Change}): Edit | null {
 	if (change.change === 'none') {
 		return null;
@@ -94,7 +96,10 @@ function editOf(text: string, look: Look, scalar: Scalar, {leaf, change}: {reado
 	return text.slice(scalar.start, scalar.end).includes('\n') ? foldedEdit(text, scalar, change.text, look.text) : flowEdit(text, scalar, leaf.text, change.text);
 }
 
-/** Redacts a YAML text; every line stays where it is. `isBroken` says that it does not parse, and that some of it was not understood. */
+/**
+ * Redacts YAML while preserving line numbers. `isBroken` means that part of it could not be parsed and may still
+ * contain secrets.
+ */
 export function redactYaml(text: string, look: Look, path: readonly string[] = []): {readonly text: string; readonly isBroken: boolean} {
 	const {documents, scalars, comments, isBroken} = readYaml(text);
 	const edits: Edit[] = [];

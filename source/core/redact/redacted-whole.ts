@@ -2,10 +2,10 @@ import {isList, isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Redactor} from './redactor.ts';
 
-/** The way from a value's root to a part of it: keys of mappings and positions of lists. */
+/** The mapping keys and list indexes that lead to a nested value. */
 export type Place = ReadonlyArray<string | number>;
 
-/** Gives a part as it may be shown; null for none. `raw` is what stands there. */
+/** Returns the redacted value at a path, or null if there is none. `raw` is the unredacted value. */
 export type RedactedParts = (place: Place | null, raw: JsonValue) => JsonValue;
 
 const step = (value: JsonValue | undefined, key: string | number): JsonValue | undefined => {
@@ -16,7 +16,10 @@ const step = (value: JsonValue | undefined, key: string | number): JsonValue | u
 	return isMapping(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 };
 
-/** Redacts a whole once, when a part of it is first asked for, and takes its parts from it: a secret is known by what stands around it, as an env value by its name. `root` is where the whole stands. */
+/**
+ * Redacts the entire document on first use and looks up values in the result, because detection depends on context,
+ * such as the name of an `env` entry. `root` is the document's own path.
+ */
 export const redactedWhole = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, whole: JsonValue, root: readonly string[]): RedactedParts => {
 	let redacted: JsonValue | null = null;
 	return (place, raw) => {
@@ -30,7 +33,7 @@ export const redactedWhole = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, 
 			found = step(found, key);
 		}
 
-		// Something around it became a fingerprint as a whole
+		// An ancestor of this value was replaced by a fingerprint.
 		return found === undefined ? redactor.fingerprint(JSON.stringify(raw)) : found;
 	};
 };

@@ -13,26 +13,35 @@ export type RedactorSync = {
 };
 
 /**
-Keeps secrets off screens, logs and reports.
-
-It lives in the session and learns before it shows: decoding a record hands it that record's Secret values first. A secret becomes a fingerprint, equal for equal values within one session and without the length.
-*/
+ * Keeps secrets out of screens, logs and reports.
+ * Decoding a release record registers its secrets before anything is displayed. Each secret is replaced by a
+ * fingerprint that is stable within a session and does not reveal its length.
+ */
 export type Redactor = {
-	/** Learns every secret value of a release: Secret data (plain and base64), `stringData`, values with secret-like names, env literals. Keeps the names of its objects and images. */
+	/**
+	 * Registers a release's secrets: Secret data (plain and base64), `stringData`, values with sensitive keys and env
+	 * literals. Allowlists its resource and image names.
+	 */
 	readonly learnRelease: (release: Release) => void;
-	/** Learns as much of anything else that was read, a live object, an event, `{log: text}`: what it shows as a secret by its place or form. Keeps the names of its objects and images. */
+	/** Like `learnRelease`, for any other input, such as a live resource, an event or `{log: text}`. */
 	readonly learnJson: (value: JsonValue) => void;
-	/** Learns one value of a Secret, out of base64; values shorter than eight characters count only in their own place. */
+	/**
+	 * Registers one decoded secret value. Values shorter than eight characters are masked only in the field that
+	 * defines them.
+	 */
 	readonly learn: (value: string) => void;
-	/** Keeps a name readable (object, namespace, context, image), even where it equals a Secret's value. */
+	/** Keeps a resource, namespace, context or image name readable even if it equals a secret value. */
 	readonly keep: (name: string) => void;
-	/** The last gate before text leaves: known values, connection strings, tokens, `name=value` with secret-like names; control characters go. One line or many. */
+	/**
+	 * The final filter for all output. Masks known secrets, connection strings, tokens and sensitive `name=value`
+	 * pairs, and removes control characters.
+	 */
 	readonly text: (text: string) => Shown;
-	/** Structure-aware, layout kept: a YAML text of one or many documents (a manifest, values). */
+	/** Redacts one or more YAML documents, such as a manifest or values, preserving their layout. */
 	readonly yaml: (text: string) => string;
-	/** Structure-aware: a JSON value, keys kept. `path` is where it stands, as `config` or `values`. */
+	/** Redacts JSON values and preserves keys. `path` is the value's own path, such as `config` or `values`. */
 	readonly json: (value: JsonValue, path?: readonly string[]) => JsonValue;
-	/** The fingerprint of a value, as `⟨#3fa9⟩`. */
+	/** Returns a fingerprint such as `⟨#3fa9⟩`. */
 	readonly fingerprint: (value: string) => string;
 	readonly sync: RedactorSync;
 };

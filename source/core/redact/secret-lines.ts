@@ -3,7 +3,7 @@ import {isCoverText, isWordy} from './plain-values.ts';
 import type {Span} from './spans.ts';
 import {anchorsIn} from './yaml-tree.ts';
 
-/** A line of YAML as far as it can be told without parsing. Columns count from 0; -1 where there is none. */
+/** A YAML line analyzed without a parser. Columns are zero-based, and -1 means absent. */
 type Line = {
 	readonly start: number;
 	readonly text: string;
@@ -12,7 +12,7 @@ type Line = {
 	/** Column of the key, or of the first character. */
 	readonly column: number;
 	readonly key: string | null;
-	/** Where the value starts, from the line's start. */
+	/** Column where the value starts. */
 	readonly value: number;
 };
 
@@ -46,10 +46,9 @@ const isBlank = ({text}: Line): boolean => text.trim() === '' || text.trimStart(
 
 const kindOn = ({key, text, value}: Line): string | null => key === 'kind' ? /^["']?(?<kind>\w+)/v.exec(text.slice(value))?.groups?.['kind'] ?? null : null;
 
-/** How many lines away the kind of an object is looked for. */
 const farthest = 2000;
 
-/** The kind among the lines of the same mapping, going up or down from a line; null where there is none. */
+/** Searches up or down from a line for a `kind` field in the same mapping. */
 const kindBeside = (lines: readonly Line[], from: number, step: 1 | -1): string | null => {
 	const {column} = lines[from] ?? {column: 0};
 	if (step === -1 && lines[from]?.dash !== -1) {
@@ -76,13 +75,16 @@ const kindBeside = (lines: readonly Line[], from: number, step: 1 | -1): string 
 	return null;
 };
 
-/** What YAML puts before a value; the value, in quotes or not; a comment. */
+/** Captures an optional tag or anchor, the quoted or plain value, and a trailing comment. */
 const valueShape = /^(?<before>(?:[\u{21}\u{26}]\S{0,100}\s{1,20}){0,2})(?:"(?<double>(?:[^"\\]|\\.)*)"|'(?<single>(?:[^']|'')*)'|(?<plain>[^\s#](?:[^\s#]|\s+[^\s#]|#)*?))?(?:\s+(?<comment>#.*))?$/v;
 
-/** What is no value: nothing, what was hidden, the header of a block. */
+/** Whether the content is empty, already masked or a block scalar header. */
 const isEmpty = (content: string): boolean => content === '' || isCoverText(content) || /^(?:⋮["']?|[>\|][\d+\-]*)$/v.test(content);
 
-/** The value on a line, and what a comment behind it says beyond plain words. A line that is no YAML is a value as a whole. */
+/**
+ * Finds the line's value, and its trailing comment unless that is plain words. A line that is not valid YAML is treated
+ * as one value.
+ */
 const spansOf = (line: Line, from: number, encoded: boolean): Span[] => {
 	const text = line.text.slice(from).trimEnd();
 	const groups = valueShape.exec(text)?.groups ?? {plain: text};
@@ -95,26 +97,28 @@ const spansOf = (line: Line, from: number, encoded: boolean): Span[] => {
 	return said === '' || isCoverText(said) || isWordy(said) ? spans : [...spans, {start: at, end: at + said.length, secret: said}];
 };
 
-/** Where the value starts on a line of the data, which may be commented out. */
+/** Finds where the value starts on a data line, even if the line is commented out. */
 const valueOn = (line: Line): number => {
 	const comment = /^[\s#]*#(?:[^\n:]{0,300}:(?=\s))?[\s#]*/v.exec(line.text);
 	return comment === null ? (line.key === null ? line.column : line.value) : comment[0].length;
 };
 
-/** What stands for no data at all behind its name. */
 const isNothing = /^(?:null|~)?\s*$/v;
 
 const flowValue = /(?<=:\s{0,8}["']?)[^\s"',\}][^"',\}]*/gv;
 
 const fields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'type', 'immutable', 'status', 'data', 'stringData']);
 
-/** Whether the values of a `data:` end before a line: it is indented less, or, where all objects are Secrets, it is another field of one. */
+/**
+ * A `data:` block ends at a line that is indented no further than its key. If the document has only Secrets, that line
+ * must also be a known Secret field.
+ */
 const endsData = (line: Line, column: number, isMixed: boolean): boolean => {
 	const margin = line.text.search(/\S/v);
 	return !isBlank(line) && margin <= column && (isMixed || (line.key !== null && fields.has(line.key)));
 };
 
-/** The values under a `data:` line. */
+/** Finds the values under a `data:` line. */
 function spansBelow(lines: readonly Line[], at: number, isMixed: boolean): Span[] {
 	const spans: Span[] = [];
 	const head = lines[at];
@@ -125,7 +129,8 @@ function spansBelow(lines: readonly Line[], at: number, isMixed: boolean): Span[
 	const encoded = head.key === 'data';
 	const inline = head.text.slice(head.value);
 	const isFlow = inline.startsWith('{');
-	// A break in the YAML may have given the name of the data to a single value, or made a comment of one, which begins with the blank before it
+	// In malformed YAML, a value may follow `data:` directly or look like a comment. A comment is only matched with its
+	// leading space.
 	spans.push(...isFlow || isNothing.test(inline) ? [] : spansOf(head, inline.startsWith('#') ? head.value - 1 : head.value, encoded));
 	for (const {0: value, index} of isFlow ? inline.matchAll(flowValue) : []) {
 		const start = head.start + head.value + index;
@@ -146,7 +151,6 @@ function spansBelow(lines: readonly Line[], at: number, isMixed: boolean): Span[
 	return spans;
 }
 
-/** The data in one document that holds a Secret. */
 function spansOfDocument(lines: readonly Line[]): Span[] {
 	const isMixed = lines.some(line => (kindOn(line) ?? 'Secret') !== 'Secret');
 	const spans: Span[] = [];
@@ -164,14 +168,12 @@ function spansOfDocument(lines: readonly Line[]): Span[] {
 	return spans;
 }
 
-/** Whether a text holds the line `kind: Secret` of a manifest. */
 export const mentionsSecret = (text: string): boolean => /^[\t \-]*["']?kind["']?:[\t ]*["']?Secret\b/mv.test(text);
 
 /**
-The data of Secrets in lines of YAML that need not parse: a broken manifest, or one inside of other text.
-
-A `data:` whose object does not tell its kind is hidden as soon as the document holds any Secret.
-*/
+ * Finds Secret data in YAML that may not parse, such as a malformed manifest or one embedded in other text.
+ * A `data:` block of unknown kind is included if its document contains any Secret.
+ */
 export function findSecretLines(text: string): Span[] {
 	if (!mentionsSecret(text)) {
 		return [];
@@ -182,7 +184,7 @@ export function findSecretLines(text: string): Span[] {
 	for (const document of text.split(/(?<=\n)(?=---)/v)) {
 		const anchors = anchorsIn(document);
 		const found = mentionsSecret(document) ? spansOfDocument(linesOf(document, offset)) : [];
-		// An alias of nothing is a value that a break in the YAML made one
+		// An alias without a matching anchor is really a value that starts with `*`.
 		for (const span of found) {
 			if (text[span.start] !== '*' || !anchors.has(text.slice(span.start + 1, span.end))) {
 				spans.push(span);

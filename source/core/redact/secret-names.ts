@@ -1,16 +1,18 @@
 import {addedWords, harmlessBefore, referenceKinds, secretEndings, secretHeads, secretKeyKinds, structuralWords, weakHeads} from './secret-words.ts';
 
 /**
-What a name says about its value.
-
-- `secret`: hide it. `weak`: hide it where it is no plain word or number. `ambiguous`: hide it unless it is the name of an object, as `secret` may be.
-- `reference`: the name of a Secret, kept where it looks like one. `key-name`: the name of a key in a Secret, likewise.
-- `connection`: a connection string or the URL of a webhook, whose host is worth reading.
-- `none`: nothing.
-*/
+ * How the value under a key is treated.
+ * - `secret`: masked.
+ * - `ambiguous`: masked unless it is a known resource name.
+ * - `weak`: masked unless it is plain words or a number.
+ * - `reference`: kept if it looks like the name of a Secret.
+ * - `key-name`: kept if it looks like the name of a key in a Secret.
+ * - `connection`: a connection string or webhook URL, whose host stays readable.
+ * - `none`: not sensitive.
+ */
 export type NameClass = 'secret' | 'ambiguous' | 'weak' | 'reference' | 'key-name' | 'connection' | 'none';
 
-/** A pure function of a name that remembers names, of which a cluster has few. */
+/** Caching pays off because a cluster has few distinct key names. */
 const remembering = <T>(make: (name: string) => T): ((name: string) => T) => {
 	const known = new Map<string, T>();
 	return name => {
@@ -28,7 +30,7 @@ const remembering = <T>(make: (name: string) => T): ((name: string) => T) => {
 	};
 };
 
-/** The words of a name in any of the usual spellings: `apiKey`, `API_KEY`, `api-key`, `app.api.key`. */
+/** Splits a key such as `apiKey`, `API_KEY`, `api-key` or `app.api.key` into lowercase words. */
 export const wordsOf: (name: string) => readonly string[] = remembering(name => name
 	.slice(0, 200)
 	.replaceAll(/(?<=[\d\p{Lowercase_Letter}])(?=\p{Uppercase_Letter})/gv, ' ')
@@ -38,7 +40,7 @@ export const wordsOf: (name: string) => readonly string[] = remembering(name => 
 
 const digits = /^\d+$/v;
 
-/** The words up to the head: trailing numbers and words that only say in which form it is are gone. */
+/** Drops trailing numbers and qualifiers such as `base64`, so that the key's main noun comes last. */
 const upToHead = (words: readonly string[]): readonly string[] => {
 	let end = words.length;
 	while (end > 1 && (digits.test(words[end - 1] ?? '') || addedWords.has(words[end - 1] ?? ''))) {
@@ -109,7 +111,7 @@ const classify = (name: string): NameClass => {
 		return found;
 	}
 
-	// `PASSWORD_ADMIN`, `TOKEN_GITHUB`: the head stands first.
+	// The main noun can also come first, as in `PASSWORD_ADMIN` and `TOKEN_GITHUB`.
 	if (/^(?:pass(?:word|wd|phrase|code)|pwd)s?$/v.test(words[0] ?? '')) {
 		return 'secret';
 	}
@@ -117,14 +119,16 @@ const classify = (name: string): NameClass => {
 	return words.length > 1 && words.slice(0, -1).some(word => isSecretWord(word)) ? 'weak' : 'none';
 };
 
-/** Environment variables hold keys, where fields of a chart's values often hold the name of one. */
+/**
+ * The environment variable `SECRET_KEY` holds a secret, whereas the chart value `secretKey` often names a key in a
+ * Secret.
+ */
 const classifySpelling = (name: string): NameClass => {
 	const found = classify(name);
 	return found === 'key-name' && /secret/iv.test(name) && name === name.toUpperCase() ? 'secret' : found;
 };
 
-/** Says what a name in any spelling says about its value. */
 export const nameClass: (name: string) => NameClass = remembering(name => name.length > 200 ? 'none' : classifySpelling(name));
 
-/** Where a text may hold a name that says something: a cheap look before the exact one. Set `lastIndex` before each use. */
+/** A fast prefilter for keys that might be sensitive. Set `lastIndex` before each use. */
 export const secretHint = /pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giv;

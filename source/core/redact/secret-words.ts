@@ -1,13 +1,13 @@
 import {wordList} from './word-list.ts';
 
-/** Words that make a name secret when they are its head: `DB_PASSWORD`, `clientSecret`, `token`. */
+/** Words that make a key sensitive when they are its main noun, as in `DB_PASSWORD` and `clientSecret`. */
 export const secretHeads: ReadonlySet<string> = wordList(`
 	password passwords passwd passphrase passcode pwd pass psw pw secret token jwt credential credentials cred creds salt pepper bearer cookie psk mnemonic apikey apikeys
 	apitoken secretkey accesskey privatekey authkey sharedkey masterkey encryptionkey signingkey authtoken accesstoken htpasswd pgpass dockerconfigjson dockercfg requirepass
 	masterauth masterpass primarypass dbpass dbpwd userpass rootpass adminpass smtppass mailpass mysqlpass sshpass keypass storepass
 `);
 
-/** Endings of a word that do the same where words are run together: `dbpassword`, `clientsecret`. */
+/** Matches sensitive keys written without separators, such as `dbpassword` and `clientsecret`. */
 export const secretEndings = /(?:password|passwd|passphrase|apikey|secretkey|accesskey|accountkey|encodedkey|privatekey|credentials?|[a-z]{2}pw|[a-z]{3}secret|[a-z]{3}token)$/v;
 
 /** Words before `key` that make it secret: `apiKey`, `tls.key`. */
@@ -17,16 +17,18 @@ export const secretKeyKinds: ReadonlySet<string> = wordList(`
 	registration admin gpg pgp preshared unseal recovery seal fernet vapid salt security erlang
 `);
 
-/** Heads that are as often harmless (`auth: basic`, `license: MIT`): hidden only where the value is no plain word. */
+/**
+ * Nouns that are often harmless (`auth: basic`, `license: MIT`). Their values are masked unless they are plain words.
+ */
 export const weakHeads: ReadonlySet<string> = wordList('auth authorization authentication session sessionid license licence encryption signing signature sig seed sas pin otp totp nonce secrets tokens cookies kubeconfig');
 
-/** Words after the head that say in which form or for what it is, and change nothing: `passwordHash`, `TOKEN_2`, `SECRET_KEY_BASE`. */
+/** Suffixes that do not change a key's sensitivity, as in `passwordHash` and `SECRET_KEY_BASE`. */
 export const addedWords: ReadonlySet<string> = wordList(`
 	value val text plain plaintext string str raw data content contents base base64 b64 encoded enc encrypted hash hashed hex env default initial old new prev previous
 	current primary secondary backup test prod production dev staging json pem again confirm confirmation
 `);
 
-/** Words after the head that turn it into something about a secret, which a reader needs: `secretName`, `tokenExpirationSeconds`. */
+/** Suffixes of keys that describe a secret without containing it, as in `secretName` and `tokenExpirationSeconds`. */
 export const structuralWords: ReadonlySet<string> = wordList(`
 	name names ref refs reference references path paths file files filename dir directory folder mount mounts url urls uri endpoint endpoints host hostname port enabled
 	enable disabled disable create created required optional type types kind method methods mode policy strategy format algorithm alg ttl expiry expiration expire expires
@@ -45,7 +47,7 @@ export const referenceKinds: ReadonlySet<string> = wordList(`
 	kubeconfig external env key keys ssh config configuration basic override redirect target default license licence envoy
 `);
 
-/** Words before `pass` that make it nginx's way to name an upstream, and before `tokens` that make it a count. */
+/** Preceding words that make a sensitive noun harmless, as in nginx's `proxy_pass` and the count `max_tokens`. */
 export const harmlessBefore: ReadonlyMap<string, ReadonlySet<string>> = new Map([
 	['pass', wordList('proxy fastcgi uwsgi scgi grpc memcached first by through test two one')],
 	['tokens', wordList('max min num count total limit n new completion context batch input output server')],

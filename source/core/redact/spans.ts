@@ -1,11 +1,11 @@
-/** A part of a text that holds a secret: from `start` to before `end` in UTF-16 units, and the secret itself, which may be encoded there. */
+/** A range of text that contains a secret, in UTF-16 code units with `end` exclusive. `secret` is the decoded value. */
 export type Span = {
 	readonly start: number;
 	readonly end: number;
 	readonly secret: string;
 };
 
-/** The spans in order, each place once: of two that overlap the wider one, or both joined where neither holds the other. */
+/** Sorts spans and merges those that overlap. */
 export const mergeSpans = (text: string, spans: readonly Span[]): Span[] => {
 	if (spans.length < 2) {
 		return [...spans];
@@ -24,7 +24,7 @@ export const mergeSpans = (text: string, spans: readonly Span[]): Span[] => {
 	return merged;
 };
 
-/** What stands for a hidden text: the fingerprint, then a mark on each further line, so that no line moves. */
+/** Returns the fingerprint followed by a `⋮` on each further line, which preserves line numbers. */
 export const coverOf = (hidden: string, fingerprint: string): string => {
 	if (!hidden.includes('\n')) {
 		return fingerprint;
@@ -41,7 +41,6 @@ export const coverOf = (hidden: string, fingerprint: string): string => {
 	return lines.join('\n');
 };
 
-/** Puts covers over the spans of a text. */
 export const coverSpans = (text: string, spans: readonly Span[], fingerprintOf: (secret: string) => string): string => {
 	let covered = '';
 	let from = 0;

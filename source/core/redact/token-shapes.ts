@@ -1,12 +1,12 @@
 import {textOfBase64, isReadable} from './base64.ts';
 import type {Span} from './spans.ts';
 
-/** A kind of token that its own text gives away. `hints` are looked for first, since nearly no text holds any. */
+/** A recognizable token format. `hints` are substrings checked first, so that most text skips the pattern. */
 type Shape = {
 	readonly hints: readonly string[];
-	/** The match is the secret; what must stand around it is in lookarounds. */
+	/** The entire match is the secret, so any required context must be in lookarounds. */
 	readonly pattern: RegExp;
-	/** A last look at a match. */
+	/** An additional check that rejects false matches. */
 	readonly accepts?: (match: string) => boolean;
 };
 
@@ -17,7 +17,7 @@ const isBasicLogin = (digits: string): boolean => {
 
 const isBearer = (token: string): boolean => token.length >= 20 || /[\d+.\/=~]/v.test(token);
 
-/** Forms as their makers document them. */
+/** Token formats as documented by their vendors. */
 const shapes: readonly Shape[] = [
 	{hints: ['eyJ'], pattern: /(?<![\w\-])eyJ[\w\-]{10,}\.[\w\-]{4,}(?:\.[\w\-]*)*/gv},
 	{hints: ['AKIA', 'ASIA', 'ABIA', 'ACCA'], pattern: /(?<![0-9A-Z])A(?:KIA|SIA|BIA|CCA)[2-7A-Z]{16}(?![0-9A-Z])/gv},
@@ -66,7 +66,6 @@ const spansOfShape = (text: string, {pattern, accepts}: Shape): Span[] => {
 
 const anyHint = new RegExp(shapes.flatMap(({hints}) => hints).map(hint => hint.replaceAll(/[$.\/\{]/gv, String.raw`\$&`)).join('|'), 'v');
 
-/** Where tokens stand that their own form gives away. */
 export const findTokens = (text: string): Span[] => anyHint.test(text)
 	? shapes.flatMap(shape => shape.hints.some(hint => text.includes(hint)) ? spansOfShape(text, shape) : [])
 	: [];

@@ -1,19 +1,18 @@
-/** A scalar of a parsed YAML or JSON. */
 export type Leaf = {
 	readonly type: 'leaf';
 	readonly text: string;
 	readonly kind: 'string' | 'number' | 'other';
-	/** Where it stands in its source, for whoever made the tree. */
+	/** An index that maps the scalar back to its source. */
 	readonly id: number;
 };
 
-/** A parsed YAML or JSON, with what redaction needs of it. */
+/** A minimal tree that lets YAML and JSON share the same redaction rules. */
 export type Tree =
 	| Leaf
 	| {readonly type: 'map'; readonly entries: ReadonlyArray<readonly [key: string, value: Tree]>}
 	| {readonly type: 'list'; readonly items: readonly Tree[]};
 
-/** The text of a scalar under a key; null where there is none. */
+/** Returns the text of the scalar at this key path, or null if there is none. */
 export const leafAt = (tree: Tree, ...keys: readonly string[]): string | null => {
 	let at: Tree | undefined = tree;
 	for (const key of keys) {

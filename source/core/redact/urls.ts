@@ -6,12 +6,15 @@ const decoded = (text: string): string => {
 	try {
 		return decodeURIComponent(text);
 	} catch {
-		// A percent sign that stands for itself.
+		// The text contains a literal percent sign.
 		return text;
 	}
 };
 
-/** Where an authority's user information ends (before `@`), or -1. A password may hold `/`, `?`, `#` or `@` although it should not. */
+/**
+ * Returns the offset of the `@` that ends a URL's userinfo, or -1. Tolerates unescaped `/`, `?`, `#` and `@` in the
+ * password.
+ */
 const userInfoEnd = (rest: string): number => {
 	const authority = /^[^#\/?]*/v.exec(rest)?.[0] ?? '';
 	const at = authority.lastIndexOf('@');
@@ -19,11 +22,11 @@ const userInfoEnd = (rest: string): number => {
 		return at;
 	}
 
-	// `app:p/ss@db`: what follows the colon is no port, so the authority was cut short by the password.
+	// In `app:p/ss@db`, the text after the colon is not a port, so the slash belongs to the password.
 	return /^[^:\[\]]+:(?!\d*$)/v.test(authority) ? rest.lastIndexOf('@') : -1;
 };
 
-/** A user alone that is a key, as in the DSN of an error tracker or a clone URL with a token. */
+/** Whether the username is itself a credential, as in an error tracker's DSN or a Git URL with a token. */
 const isKeyAsUser = (user: string): boolean => (user.length >= 20 && (looksRandom(user) || /^\p{ASCII_Hex_Digit}{20,}$/v.test(user))) || /^(?:gh[opsu]_|github_pat_|glpat-|sk_|xox)/v.test(user);
 
 const hookUrl = /(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iv;
@@ -31,7 +34,7 @@ const hookUrl = /(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^disco
 /** A page about webhooks, as opposed to a webhook whose secret path happens to consist of words. */
 const isDocumentationLink = (rest: string): boolean => /(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/v.test(rest) && isPlainLink(`https://${rest}`);
 
-/** The secret path of a webhook: everything after the last part that is a plain word. */
+/** Finds the secret part of a webhook path, starting at the first segment that is not a plain word. */
 const hookSpan = (rest: string, start: number): Span | null => {
 	const path = rest.indexOf('/');
 	if (path === -1 || !hookUrl.test(rest) || isDocumentationLink(rest)) {
@@ -48,10 +51,10 @@ const hookSpan = (rest: string, start: number): Span | null => {
 	return {start: start + skipped, end: start + rest.length, secret: rest.slice(skipped)};
 };
 
-/** A login whose password holds brackets or quotes, which end a URL elsewhere: `user:pass(word@host`. */
+/** Matches userinfo whose password contains brackets or quotes that would normally end a URL: `user:pass(word@host`. */
 const looseLogin = /[^\s"#\(\)\/:<>?@\[\\\]`\{\|\}]{0,64}:[^\s"\/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'\),\/:;?]|$))/vy;
 
-/** The secrets in one URL, given what follows its `://` and where that starts. */
+/** `rest` is the URL after `://`, and `start` is its offset in the text. */
 const spansOfUrl = (rest: string, start: number): Span[] => {
 	const end = userInfoEnd(rest);
 	if (end < 1) {
@@ -71,13 +74,16 @@ const spansOfUrl = (rest: string, start: number): Span[] => {
 	return spans;
 };
 
-/** A URL ends before white space, quotes, brackets that enclose it, and escapes; a reference to a variable belongs to it. */
+/** A URL ends at whitespace, a quote, a bracket or a backslash. Variable references count as part of it. */
 const urlRest = /(?:\$\([\w.]*\)|\$?\{\{?[^\s"'\{\}]*\}\}?|<[\w\-]+>|[^\s"'\(\)<>\\`\{\|\}]){0,1000}/vy;
 
 const bareLogin = /(?<=^|[\s"'\(,=])[\w\-.]{1,64}:[^\s"'\/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gv;
 const oracleLogin = /(?<=jdbc:oracle:\w{1,8}:)[\w#$]{1,64}\/[^\s"'@]{1,128}@/gv;
 
-/** Where URLs, JDBC strings and Go's DSNs hold passwords: in front of the host. Scheme, user and host stay: they tell which service it is. */
+/**
+ * Finds credentials in URLs, JDBC strings and Go DSNs. The scheme, user and host stay readable because they identify
+ * the service.
+ */
 export const findInUrls = (text: string): Span[] => {
 	const spans: Span[] = [];
 	for (let at = text.indexOf('://'); at !== -1; at = text.indexOf('://', at + 3)) {

@@ -1,37 +1,40 @@
 import type {Name} from './names-in-text.ts';
 
-/** `name: value`, `"name": value`, `name = value`, `name => value`, and after `${` a default: `${NAME:-value}`. */
+/** Matches the separator in `name: value`, `"name": value`, `name = value` and `name => value`. */
 const separator = /\\{0,7}["'`]?\]?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![\/:=]|\\(?!\\*["'])))[\t ]*/vy;
-/** `your password is hunter2`. */
+/** Matches the verb in `your password is hunter2`. */
 const sentence = /[\t ]+(?:is|was)(?:[\t ]*:|[\t ]+now)?[\t ]+(?=\S*\d)/vy;
-/** `password "value"` alone on a line, as config files without a separator have it. */
+/** Matches the space in a config directive such as `password "value"`. */
 const directive = /[\t ]{1,20}(?=["']?[^\s"']{3,200}["']?;?[\t ]{0,20}(?:\r?\n|$))/vy;
 const defaultSeparator = /:?[\-=]/vy;
-/** `"name": "DB_PASSWORD", "value": "…"`, also as YAML lines, as attributes, and as Go prints structs. */
+/** Matches the gap in `"name": "DB_PASSWORD", "value": "…"`, including its YAML, XML attribute and Go struct forms. */
 const pair = /\\{0,7}["'`]?[,;]?\s{0,40}\\{0,7}["'`]?[Vv]alue\\{0,7}["'`]?[\t ]*[:=][\t ]*/vy;
-/** `--name value`, also as items of a list. */
+/** Matches the gap in `--name value`, also when they are separate list items. */
 const flagGap = /[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"\-]|'[^'\-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/vy;
 const tagGap = /(?:\s[^\n<>]{0,200})?>/vy;
-/** How API servers print a bad value: after its path and a few words. */
+/** Matches the text between a field path and the rejected value in an API validation error. */
 const fieldError = /\]?(?:\.value)?:? (?:(?:Invalid|Unsupported|Duplicate|Forbidden) value|Required value): (?=[\d"])/vy;
 const applyError = /\\{0,7}["']?\]?(?:\.value)?:? expected \w+, got &?(?:value\.)?\w+\{Value:/vy;
 
-/** Where a match ends that starts at a place, or -1. The pattern is sticky. */
+/** Matches a sticky pattern at `offset` and returns the end of the match, or -1. */
 export const endOf = (pattern: RegExp, text: string, at: number): number => {
 	pattern.lastIndex = at;
 	return pattern.test(text) ? pattern.lastIndex : -1;
 };
 
-/** What stands on the line before a name decides whether it is an assignment of a config file or of prose. */
+/** Matches line prefixes that indicate a config file assignment rather than prose. */
 const lineStart = /(?:^|\n)[\t ]*(?:(?:[#+\-;]|\/\/|export|set|ENV|ARG|declare -x)[\t ]+)*["']?$/v;
 
-/** Whether only indentation, list marks and the like stand before a place on its line. */
+/** Whether only indentation, list markers or keywords such as `export` precede `start` on its line. */
 export const startsLine = (text: string, start: number): boolean => {
 	const before = text.slice(Math.max(0, start - 60), start);
 	return lineStart.test(before.includes('\n') || start <= 60 ? before : `x${before}`);
 };
 
-/** Where a value starts, or -1; whether it is one beyond doubt; whether it is the content of an element of XML. */
+/**
+ * `at` is the value's offset, or -1. `isSure` means that the syntax is unambiguous, and `isTag` that the value is the
+ * content of an XML element.
+ */
 export type ValueStart = {readonly at: number; readonly isSure: boolean; readonly isTag: boolean};
 
 const sure = (at: number): ValueStart => ({at, isSure: true, isTag: false});
@@ -48,7 +51,6 @@ const firstEnd = (patterns: readonly RegExp[], text: string, at: number): number
 	return -1;
 };
 
-/** Where the value of a name starts. */
 export const valueStart = (text: string, name: Name): ValueStart => {
 	const before = text.slice(Math.max(0, name.start - 2), name.start);
 	if (before === '${') {

@@ -8,10 +8,12 @@ import {leafAt, type Leaf} from './tree.ts';
 import {wordList} from './word-list.ts';
 
 /**
-What is to be done with a value.
-
-- `keep`: nothing, it is a name or a switch. `sure`: hide what is known or tells itself. `text`: look at it as at any text. `hide`: hide it whole; `secret` is what it holds, out of base64.
-*/
+ * How to redact a scalar.
+ * - `keep`: leave it unchanged.
+ * - `sure`: mask only known secrets and recognizable token formats.
+ * - `text`: scan it like any other text.
+ * - `hide`: mask all of it. `secret` is the decoded value.
+ */
 export type Verdict =
 	| {readonly act: 'keep' | 'sure' | 'text'}
 	| {readonly act: 'hide'; readonly secret: string; readonly why: 'data' | 'name'};
@@ -20,7 +22,6 @@ const keep: Verdict = {act: 'keep'};
 const sure: Verdict = {act: 'sure'};
 const asText: Verdict = {act: 'text'};
 
-/** What a rule looks at: a value, where it stands, and which names are those of objects. */
 type Case = {
 	readonly text: string;
 	readonly kind: Leaf['kind'];
@@ -30,7 +31,7 @@ type Case = {
 	readonly isKept: (name: string) => boolean;
 };
 
-/** Judges a value, or leaves it to the next rule. */
+/** Returns null to defer to the next rule. */
 type Rule = (about: Case) => Verdict | null;
 
 const nothing: Rule = ({text}) => text.trim() === '' || isCoverText(text) ? keep : null;
@@ -38,7 +39,7 @@ const nothing: Rule = ({text}) => text.trim() === '' || isCoverText(text) ? keep
 /** Top-level fields of a Secret that are not its content. */
 const secretFields = wordList('apiVersion kind metadata type immutable status');
 
-/** A value of a Secret, whatever it is called; a field that fell out of its place counts. */
+/** Masks all Secret data regardless of its key, including entries that ended up at the top level. */
 const secretContent: Rule = ({text, place: {object}, path}) => {
 	const [field] = path;
 	return object === null || field === undefined || (field !== 'stringData' && (object.kind !== 'Secret' || secretFields.has(field))) ? null : {act: 'hide', secret: (field === 'stringData' ? null : textOfBase64(text)) ?? text, why: path.length > 1 || field === 'data' ? 'data' : 'name'};
@@ -48,7 +49,7 @@ const constant: Rule = ({kind}) => kind === 'other' ? keep : null;
 
 const identityKeys = wordList('name namespace generateName uid resourceVersion selfLink creationTimestamp generation');
 
-/** What an object is and is called. */
+/** Keeps a resource's apiVersion, kind and identifying metadata. */
 const identity: Rule = ({place: {object}, path, key}) => {
 	const isIdentity = path.length === 1 ? key === 'apiVersion' || key === 'kind' : path.at(-2) === 'metadata' && identityKeys.has(key);
 	return object !== null && isIdentity ? keep : null;
@@ -64,7 +65,7 @@ const image: Rule = ({text, key}) => imageKeys.has(key) && /^[\w\-.\/:@]+$/v.tes
 
 const digestWords = wordList('checksum digest fingerprint revision uid resourceversion commit');
 
-/** A digest under a name that says so first or last: `checksum/secret`, `config.checksum`. */
+/** Recognizes a digest by the first or last word of its key, as in `checksum/secret` and `config.checksum`. */
 const digest: Rule = ({text, key}) => {
 	const words = wordsOf(key);
 	const isNamedDigest = [words.at(0), words.at(-1)].some(word => digestWords.has(word ?? ''));
@@ -73,7 +74,10 @@ const digest: Rule = ({text, key}) => {
 
 const valueKeys = wordList('value Value default plain plaintext literal data content string raw');
 
-/** The class of the name that a value stands under: its key, the name beside it, the flag before it, or the key above `value:` and `key:`. */
+/**
+ * Derives a value's sensitivity from its key, its sibling `name`, the preceding flag, or the parent of a `value:` or
+ * `key:` field.
+ */
 const classAt = ({path, beside, after, collected}: Place): NameClass => {
 	const key = path.at(-1) ?? '';
 	const above = path.at(-2) ?? '';
@@ -83,7 +87,7 @@ const classAt = ({path, beside, after, collected}: Place): NameClass => {
 	return isKeyOf || (collected && (found === 'none' || found === 'weak')) ? 'ambiguous' : found;
 };
 
-/** Annotations name Secrets by `auth-secret: name`. */
+/** Annotations such as `auth-secret: name` refer to a Secret by name. */
 const isAnnotatedReference = ({text, path, key}: Case): boolean => path.includes('annotations') && /secrets?$/v.test(key) && /^[\w\-.\/]+$/v.test(text) && !/\d{4}/v.test(text);
 
 /** A port number under a key such as `smtpPort`, or in a mapping such as `containerPorts`. */
@@ -123,17 +127,16 @@ const number: Rule = ({kind}) => kind === 'number' ? sure : null;
 
 const nameTails = wordList('name names id ids ref class host hostname zone region arn path namespace node domain');
 
-/** One word under a name for names, ids or digests: it may look random and is none. */
+/** A single token under a name, ID or digest key is not a secret just because it looks random. */
 const identifier: Rule = ({text, key, place}) => {
 	const name = place.beside ?? key;
 	const isNamesName = nameTails.has(wordsOf(name).findLast(word => !/^\d/v.test(word)) ?? '');
 	return /^[\w+\-.\/:=@]+$/v.test(text) && (isNamesName || harmlessName(name) || isReference(text)) ? sure : null;
 };
 
-/** The first rule that knows decides. */
+/** The first matching rule wins. */
 const rules: readonly Rule[] = [nothing, secretContent, constant, identity, label, image, digest, portOrName, named, number, identifier];
 
-/** Judges one value by its place. `isKept` knows the names of objects. */
 export const judge = ({text, kind}: Leaf, place: Place, isKept: (name: string) => boolean): Verdict => {
 	const path = pathInObject(place);
 	const about = {text, kind, place, path, key: path.at(-1) ?? place.path.at(-1) ?? '', isKept};

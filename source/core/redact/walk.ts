@@ -3,11 +3,6 @@ import type {Leaf, Tree} from './tree.ts';
 
 type Spot = readonly [tree: Tree, place: Place];
 
-/**
-The parts of a collection with their places.
-
-@yields Parts in the order of the text.
-*/
 function * partsOf(tree: Exclude<Tree, Leaf>, place: Place): Generator<Spot, void> {
 	if (tree.type === 'list') {
 		for (const [index, item] of tree.items.entries()) {
@@ -23,11 +18,7 @@ function * partsOf(tree: Exclude<Tree, Leaf>, place: Place): Generator<Spot, voi
 	}
 }
 
-/**
-Every scalar of a tree with its place.
-
-@yields Scalars in the order of the text.
-*/
+/** Yields every scalar with its location, in document order. */
 export function * leaves(tree: Tree, place: Place): Generator<readonly [leaf: Leaf, place: Place], void> {
 	const open = [[[tree, place] as Spot].values()] as Array<Iterator<Spot, unknown>>;
 	for (let last = open.at(-1); last !== undefined; last = open.at(-1)) {

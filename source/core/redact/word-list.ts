@@ -1,2 +1,2 @@
-/** A set of words, written as a text that reads like one. */
+/** Parses a whitespace-separated list of words. */
 export const wordList = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/v));

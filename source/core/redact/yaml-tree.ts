@@ -1,14 +1,14 @@
 import {CST, Lexer, Parser} from 'yaml';
 import type {Leaf, Tree} from './tree.ts';
 
-/** A scalar in a YAML text: where it is, and how it is written. */
+/** The source range and quoting style of a YAML scalar. */
 export type Scalar = {
 	readonly start: number;
 	readonly end: number;
 	readonly style: 'plain' | 'single' | 'double' | 'block';
 };
 
-/** A YAML text read for redaction: its documents, its scalars by the number of their leaf, its comments, and whether it is broken somewhere. */
+/** `scalars` is indexed by `ScalarNode.id`. `isBroken` means that the text has a syntax error. */
 export type ReadYaml = {
 	readonly documents: readonly Tree[];
 	readonly scalars: readonly Scalar[];
@@ -42,7 +42,7 @@ const isOpen = (source: string, quote: string): boolean => source.length < 2 || 
 
 type Item = {readonly start?: readonly CST.SourceToken[]; readonly key?: CST.Token | null; readonly sep?: readonly CST.SourceToken[]; readonly value?: CST.Token};
 
-/** The deepest nesting that is followed; a document beyond it is taken for broken. */
+/** A document nested more deeply is treated as malformed. */
 const deepest = 500;
 
 const empty: Tree = {type: 'list', items: []};
@@ -50,16 +50,19 @@ const empty: Tree = {type: 'list', items: []};
 /** A mapping that starts on the line of its own key, which YAML forbids. */
 const isMisplaced = ({sep = [], value}: Item): boolean => value?.type === 'block-map' && sep.length > 0 && sep.every(({type}) => type !== 'newline' && type !== 'comment');
 
-/** Where the text of a block scalar starts: after its header. */
+/** Returns the offset after the block scalar's header. */
 const bodyStart = (token: CST.BlockScalar): number => {
 	const last = token.props.findLast(prop => 'source' in prop);
 	return last === undefined || !('source' in last) ? token.offset : last.offset + last.source.length;
 };
 
-/** The names of a text's anchors, wherever they may stand: what an alias may stand for. */
+/** Finds everything that looks like a YAML anchor, without parsing. */
 export const anchorsIn = (text: string): ReadonlySet<string> => new Set(Array.from(text.matchAll(/&(?<name>[^\s,\[\]\{\}]+)/gv), ({groups}) => groups!['name']!));
 
-/** Reads tokens of YAML into trees, and notes on the way what they are made of. `anchors` are the names that an alias may stand for. */
+/**
+ * Converts YAML tokens to trees while collecting scalar ranges, comments and syntax errors. `anchors` lists the valid
+ * alias targets.
+ */
 const createReader = (anchors: ReadonlySet<string>) => {
 	const scalars: Scalar[] = [];
 	const comments: Scalar[] = [];
@@ -85,7 +88,7 @@ const createReader = (anchors: ReadonlySet<string>) => {
 
 	const readScalar = (token: CST.FlowScalar | CST.BlockScalar): Tree => {
 		if (token.type === 'alias') {
-			// An alias of nothing is a text that a break in the YAML made one
+			// An alias without a matching anchor is really a value that starts with `*`.
 			isBroken ||= !anchors.has(token.source.slice(1));
 			return empty;
 		}
@@ -115,7 +118,7 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		return key?.value ?? '';
 	}
 
-	/** The items of a mapping or list; a list may hold pairs without braces. */
+	/** Reads a mapping or list. A flow sequence may contain key/value pairs without braces. */
 	function readItems(items: readonly Item[], isMap: boolean): Tree {
 		const entries: Array<readonly [string, Tree]> = [];
 		for (const item of items) {
@@ -179,7 +182,7 @@ const createReader = (anchors: ReadonlySet<string>) => {
 			note(token.start);
 			note(token.end);
 			const tree = token.value === undefined ? empty : read(token.value);
-			// A text that is one scalar is YAML by chance.
+			// A document that is a single scalar is probably plain text rather than YAML.
 			isBroken ||= tree.type === 'leaf';
 			return tree;
 		}
@@ -192,11 +195,6 @@ const createReader = (anchors: ReadonlySet<string>) => {
 	return {readTop, result: () => ({scalars, comments, isBroken})};
 };
 
-/**
-The tokens of a text; a null where it may stop.
-
-@yields Tokens, and nulls.
-*/
 function * tokensOf(text: string): Generator<CST.Token, void> {
 	const parser = new Parser();
 	for (const piece of new Lexer().lex(text)) {
@@ -206,7 +204,10 @@ function * tokensOf(text: string): Generator<CST.Token, void> {
 	yield * parser.end();
 }
 
-/** Reads YAML without composing it: a manifest that Helm accepted may hold duplicate keys and unknown tags, and one that it did not is shown too. */
+/**
+ * Parses YAML at the token level, because Helm accepts duplicate keys and unknown tags, and invalid manifests must be
+ * displayed too.
+ */
 export function readYaml(text: string): ReadYaml {
 	const reader = createReader(anchorsIn(text));
 	const documents: Tree[] = [];
