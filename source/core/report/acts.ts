@@ -1,38 +1,41 @@
 import type {JournalEntry} from '../journal/journal-text.ts';
 
-/** One thing that was done by helm-triage, put together from the journal's lines about it. */
+/** One helm-triage action, assembled from its journal entries. `person` is the user who ran it. */
 export type Act = {
-	/** RFC 3339 UTC, as the journal has it. */
+	/** The start time, in RFC 3339 UTC. */
 	readonly began: string;
-	/** Null where no line says that it ended: it is under way, or its process was killed. */
+	/** Null if the action is still running or its process was killed. */
 	readonly ended: string | null;
 	readonly person: string | null;
 	readonly action: string;
 	readonly digest: string | null;
-	/** `succeeded`, `failed`, `not run`, `late write`, `interrupted`, or another word of the journal; null where none says so. */
+	/**
+	 * A journal result such as `succeeded`, `failed`, `not run`, `late write` or `interrupted`. Null if none was
+	 * recorded.
+	 */
 	readonly result: string | null;
-	/** What the line of its end has to say. */
+	/** The reason recorded with the result. */
 	readonly why: string | null;
 	/** What the user was told about the outcome. Older journals do not have it. */
 	readonly details?: readonly string[];
-	/** From which revision to which, and what was acknowledged. */
+	/** The source and target revisions, and any acknowledged blockers. */
 	readonly about: string | null;
-	/** The person's word that the client of a lock was dead; null where none was needed. */
+	/** The reason given with `--client-dead`, or null if no override was needed. */
 	readonly clientDead: string | null;
-	/** The id that `undo` takes; null where nothing was saved. */
+	/** The ID to pass to `undo`, or null if no backup was made. */
 	readonly backupId: string | null;
-	/** Lines between beginning and end, oldest first. */
+	/** The journal entries between the action's start and end, oldest first. */
 	readonly steps: ReadonlyArray<{readonly time: string; readonly step: string; readonly result: string; readonly reason: string | null}>;
 };
 
-/** How an act ended, in words; where no end was written, how far it came. */
+/** Returns the action's result, or its last step if no result was recorded. */
 export const actEnd = ({result, steps}: Pick<Act, 'result' | 'steps'>): string => {
 	if (result !== null) {
 		return result;
 	}
 
 	const last = steps.at(-1);
-	return last === undefined ? 'no end was written' : `no end was written after: ${last.step} ${last.result}`;
+	return last === undefined ? 'no result recorded' : `no result recorded after: ${last.step} ${last.result}`;
 };
 
 const begun = ({time, person, action, digest, reason}: JournalEntry, clientDead: string | null): Act => ({
@@ -51,7 +54,7 @@ const begun = ({time, person, action, digest, reason}: JournalEntry, clientDead:
 
 const isSame = (act: Act, {digest, action}: JournalEntry): boolean => act.ended === null && act.digest === digest && act.action === action;
 
-/** The last part of a folder's path is the backup's id, on any system. */
+/** The backup ID is the last segment of a POSIX or Windows path. */
 const idIn = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 
 const joined = (act: Act, {time, step, result, reason, details}: JournalEntry): Act => step === null
@@ -73,7 +76,7 @@ const joined = (act: Act, {time, step, result, reason, details}: JournalEntry): 
 		}],
 	};
 
-/** What the journal tells in one line: values that were shown or written to a file. */
+/** Converts an action that has only one journal entry, such as revealing or exporting values. */
 const single = (entry: JournalEntry): Act => ({
 	...begun(entry, null),
 	ended: entry.time,
@@ -83,10 +86,10 @@ const single = (entry: JournalEntry): Act => ({
 });
 
 /**
-Puts the lines of a journal together to what was done, oldest first.
-
-An act begins with a line without a step that says `started`, and ends with another one of the same digest. One without an end was cut off, or is still under way. A word that a client is dead comes before the act that it was given for, and belongs to it.
-*/
+ * Groups journal entries into actions, oldest first.
+ * An action opens with a `started` entry that has no step, and closes with the next entry that has the same digest and
+ * no step. A `client-dead` entry belongs to the action that follows it.
+ */
 export const actsOf = (entries: readonly JournalEntry[]): readonly Act[] => {
 	const acts: Act[] = [];
 	const declared = new Map<string | null, string | null>();

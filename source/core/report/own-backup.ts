@@ -1,19 +1,19 @@
 import type {SavedPlan} from '../plan/saved-plan.ts';
 import type {Act} from './acts.ts';
 
-/** What was saved before something was changed. */
+/** A backup that helm-triage made on this machine before an action. */
 export type OwnBackup = {
-	/** The id that `undo` takes. */
+	/** The ID to pass to `undo`. */
 	readonly id: string;
-	/** What it was made for; null where that cannot be read. */
+	/** The action's plan, or null if the plan file is unreadable. */
 	readonly plan: SavedPlan | null;
-	/** How many records it holds. */
+	/** The number of release records in the backup. */
 	readonly records: number;
-	/** What the journal says of the act that it was made for; null where it says nothing. */
+	/** The action that made the backup, or null if it is not in the journal. */
 	readonly act: Act | null;
 };
 
-/** Whether a backup is of a release; one whose plan cannot be read is told by its id, which ends with the release. */
+/** If the plan is unreadable, falls back to the backup ID, which ends with the release's namespace and name. */
 export const isBackupOf = ({id, plan}: Pick<OwnBackup, 'id' | 'plan'>, {namespace, name}: {readonly namespace: string; readonly name: string}): boolean => plan === null
 	? id.endsWith(`-${namespace}-${name}`)
 	: plan.release.name === name && plan.release.namespace === namespace;

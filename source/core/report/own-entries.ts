@@ -1,6 +1,6 @@
 import type {JournalEntry} from '../journal/journal-text.ts';
 
-/** Which release of which cluster a journal is searched for. */
+/** The cluster and release to filter the journal by. */
 export type JournalScope = {
 	readonly context: string | null;
 	readonly server: string | null;
@@ -8,10 +8,10 @@ export type JournalScope = {
 	readonly name: string;
 };
 
-/** Whether something that was noted on this machine is about this cluster: by the server's address where both know one, else by the context's name. */
+/** Compares server addresses if both are known, and context names otherwise. */
 export const isOfCluster = ({server, context}: Pick<JournalEntry, 'server' | 'context'>, scope: Pick<JournalScope, 'server' | 'context'>): boolean => server !== null && scope.server !== null
 	? server === scope.server
 	: context !== null && context === scope.context;
 
-/** The entries of a journal that are about one release of one cluster, in their order. The journal of a machine holds those of all clusters that somebody acted on from there. */
+/** Selects the entries for one release in one cluster. The local journal is shared by all clusters. */
 export const entriesOf = (entries: readonly JournalEntry[], scope: JournalScope): readonly JournalEntry[] => entries.filter(entry => entry.release === `${scope.namespace}/${scope.name}` && isOfCluster(entry, scope));

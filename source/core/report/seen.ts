@@ -4,10 +4,10 @@ import {parseJson} from '../record/parse-json.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Recommendation, Triage} from '../runbook/types.ts';
 
-/** The file of a backup that says what was seen before the action that it was made for. */
+/** The backup file that stores the diagnosis made before the action. */
 export const seenFile = '_seen.json';
 
-/** A finding as a report tells it. */
+/** A finding as stored in a backup or report. `row` is the rule ID. */
 export type SeenFinding = {
 	readonly row: string;
 	readonly severity: string;
@@ -17,18 +17,17 @@ export type SeenFinding = {
 	readonly evidence: ReadonlyArray<{readonly what: string; readonly where: string; readonly seen: boolean}>;
 };
 
-/** What was seen of a release at one time, and what it came to. Everything is raw. */
+/** The diagnosis of a release at one point in time. Not redacted. */
 export type Seen = {
 	/** RFC 3339 UTC, by this machine's clock. */
 	readonly time: string;
 	readonly verdict: LockVerdict | string;
 	readonly findings: readonly SeenFinding[];
 	readonly recommended: {readonly title: string; readonly command: string | null; readonly needs: string | null} | null;
-	/** Where a rollback goes, and what was passed over. */
+	/** The recommended rollback target and the revisions that were skipped. */
 	readonly target: Recommendation;
 };
 
-/** What a report keeps of a verdict. */
 export const seenOf = ({verdict, findings, recommended, target}: Triage, time: string): Seen => ({
 	time,
 	verdict,
@@ -44,7 +43,6 @@ export const seenOf = ({verdict, findings, recommended, target}: Triage, time: s
 	target: {revision: target.revision, why: target.why, passedOver: target.passedOver},
 });
 
-/** The text of the file in a backup. */
 export const seenText = (seen: Seen): string => `${JSON.stringify(seen, null, '\t')}\n`;
 
 const areTexts = (value: JsonValue, ...keys: readonly string[]): boolean => isMapping(value) && keys.every(key => typeof value[key] === 'string');
@@ -67,7 +65,7 @@ const isTarget = (value: JsonValue): boolean => areTexts(value, 'why') && isMapp
 const isRecommended = (value: JsonValue): boolean => value === null
 	|| (areTexts(value, 'title') && isMapping(value) && isTextOrNull(value['command']) && isTextOrNull(value['needs']));
 
-/** Reads it back; null where somebody has changed it, or it is from a version that wrote another form. */
+/** Returns null if the file does not have the expected shape, for example after a manual edit. */
 export const readSeen = (text: string): Seen | null => {
 	const value = parseJson(text);
 	return areTexts(value, 'time', 'verdict') && isMapping(value)

@@ -8,7 +8,7 @@ import {notSeen, seenAt} from './evidence.ts';
 import {workOf} from './lock-facts.ts';
 import type {Evidence, Facts} from './types.ts';
 
-/** So many movements and runners are told one by one. */
+/** Limits both the observed changes and the client pods that are listed. */
 const most = 3;
 
 const ofSamples = ({samples, now}: Facts): readonly Evidence[] => {
@@ -18,10 +18,10 @@ const ofSamples = ({samples, now}: Facts): readonly Evidence[] => {
 
 	const {moved} = samples.value;
 	return moved.length === 0
-		? [seenAt(quietInWords(samples.value), 'two samples')]
+		? [seenAt(quietInWords(samples.value), 'lock watch')]
 		: [
-			...moved.slice(0, most).map(movement => seenAt(movementInWords(movement, now), 'two samples')),
-			...(moved.length > most ? [seenAt(`${moved.length - most} more moved`, 'two samples')] : []),
+			...moved.slice(0, most).map(movement => seenAt(movementInWords(movement, now), 'lock watch')),
+			...(moved.length > most ? [seenAt(`${moved.length - most} more changed`, 'lock watch')] : []),
 		];
 };
 
@@ -32,16 +32,15 @@ const ofRunners = ({runners, now}: Facts, made: number | null): readonly Evidenc
 
 	const {found, looked} = runners.value;
 	return [
-		...found.slice(0, most).map(runner => seenAt(`${runnerInWords(runner, now)}${runner.tie === 'writer' && made !== null && isYounger(runner, made) ? ', later than the record' : ''}`, 'pods')),
-		...(found.length > most ? [seenAt(`${found.length - most} more pods ran while the record was made`, 'pods')] : []),
-		...(found.length === 0 && looked.length > 0 ? [seenAt(`no pod that could run the client was found in ${looked.length === 1 ? `namespace ${looked[0]!}` : `${looked.length} namespaces, among them ${looked[0]!}`}; it may run outside of the cluster`, 'pods')] : []),
+		...found.slice(0, most).map(runner => seenAt(`${runnerInWords(runner, now)}${runner.tie === 'writer' && made !== null && isYounger(runner, made) ? ', after the record was created' : ''}`, 'pods')),
+		...(found.length > most ? [seenAt(`${found.length - most} more pods were running when the record was created`, 'pods')] : []),
+		...(found.length === 0 && looked.length > 0 ? [seenAt(`no Helm client pod found in ${looked.length === 1 ? `namespace ${looked[0]!}` : `${looked.length} namespaces, including ${looked[0]!}`}; the client may be running outside the cluster`, 'pods')] : []),
 	];
 };
 
-/** What this machine's journal knows of the client. */
-const ofOwnRun = ({ownRun}: Facts): readonly Evidence[] => ownRun.known && ownRun.value !== null ? [seenAt(ownRunInWords(ownRun.value), 'the journal of this machine')] : [];
+const ofOwnRun = ({ownRun}: Facts): readonly Evidence[] => ownRun.known && ownRun.value !== null ? [seenAt(ownRunInWords(ownRun.value), 'local journal')] : [];
 
-/** How far Helm's client came, by its newest write to a live object. */
+/** Helm's latest write to a live resource shows how far the operation got. */
 const ofWork = (facts: Facts, made: number | null): readonly Evidence[] => {
 	const work = workOf(facts);
 	if (!work.known || made === null || work.value.objects === 0) {
@@ -50,14 +49,17 @@ const ofWork = (facts: Facts, made: number | null): readonly Evidence[] => {
 
 	const {newest} = work.value;
 	if (newest === null || newest.at < made) {
-		return [seenAt('Helm has changed none of its objects since the record was made', 'live objects')];
+		return [seenAt('Helm has not changed any resources since the record was created', 'live resources')];
 	}
 
 	const after = Math.floor((newest.at - made) / 1000);
-	return [seenAt(`${newest.manager} last wrote an object ${after === 0 ? 'as soon as the record was made' : `${span(after, 'sentence')} after the record was made`}${facts.now === null ? '' : `, ${ago(newest.at, facts.now, 'sentence')}`}`, newest.what)];
+	return [seenAt(`${newest.manager} last updated a resource ${after === 0 ? 'right after the record was created' : `${span(after, 'sentence')} after the record was created`}${facts.now === null ? '' : `, ${ago(newest.at, facts.now, 'sentence')}`}`, newest.what)];
 };
 
-/** What was seen of the client of a pending record: what moved while it was watched, Helm's newest write, pods that may run it. Pods that nobody could look at are among what is not known. */
+/**
+ * Collects evidence of whether a pending revision's Helm client is still running: observed changes, its latest write,
+ * and candidate pods. Unreadable pods are reported separately as not checked.
+ */
 export const clientEvidence = (facts: Facts, pending: Revision): readonly Evidence[] => {
 	const made = millisecondsOf(pending.record.object.createdAt);
 	return [
@@ -65,6 +67,6 @@ export const clientEvidence = (facts: Facts, pending: Revision): readonly Eviden
 		...ofWork(facts, made),
 		...ofOwnRun(facts),
 		...ofRunners(facts, made),
-		...(facts.drift.known ? [] : [notSeen('live objects and hook Jobs', 'not read')]),
+		...(facts.drift.known ? [] : [notSeen('live resources and hook Jobs', 'not read')]),
 	];
 };

@@ -9,10 +9,13 @@ import type {Facts} from './types.ts';
 
 type Read = Pick<Facts, 'history' | 'now' | 'drift' | 'health' | 'samples' | 'runners' | 'ownRun'>;
 
-/** Helm's newest write among the live objects of the newest revision. */
+/** Finds Helm's latest write to the live resources of the latest revision. */
 export const workOf = ({drift}: Pick<Facts, 'drift'>): Known<WorkSeen> => drift.known ? known(lastWork(writtenObjects(drift.value.report.objects))) : drift;
 
-/** What was seen of the client of the lock that the last record is, from all that was read; without a pending record, only a local Helm process counts. */
+/**
+ * Collects signs that the client holding the lock is still active. Without a pending record, only a local Helm process
+ * counts.
+ */
 export const signsOf = ({
 	history, now, drift, health, samples, runners, ownRun,
 }: Read): LockSigns => {

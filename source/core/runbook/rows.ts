@@ -37,7 +37,7 @@ import {waitTimedOut} from './rows/wait-timed-out.ts';
 import {wrongRollbackTarget} from './rows/wrong-rollback-target.ts';
 import type {Row} from './types.ts';
 
-/** The runbook: every situation that the tool knows, in the order in which a cause comes before its symptoms. */
+/** All runbook rules, ordered so that causes come before their symptoms. */
 export const rows: readonly Row[] = [
 	operationInProgress,
 	corruptRecord,

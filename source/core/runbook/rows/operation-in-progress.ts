@@ -24,31 +24,31 @@ const verbs: Readonly<Record<string, string>> = {
 type Work = {
 	readonly revision: Revision;
 	readonly since: number | null;
-	/** Seconds until it counts as cut off by its age. */
+	/** Seconds until the operation is considered stale. */
 	readonly left: number;
-	/** What was seen of its client: more than that the record is young. */
+	/** Evidence of a running client: observed writes (`moves`) or a running pod (`runs`). */
 	readonly seen: 'moves' | 'runs' | null;
 };
 
 const titleOf = ({now}: Facts, {revision, since, seen}: Work): string => {
-	const what = revision.status === 'uninstalling' ? 'The uninstall' : `${verbs[revision.status ?? ''] ?? 'The operation'} that makes ${revision.revision}`;
+	const what = revision.status === 'uninstalling' ? 'The uninstall' : `${verbs[revision.status ?? ''] ?? 'The operation'} (revision ${revision.revision})`;
 	const age = ageOf(since, now);
-	const began = `${what} began ${age === null ? 'a short time' : span(age, 'sentence')} ago`;
-	return seen === null ? `${began} and may still be running.` : (seen === 'moves' ? `${began} and is at work.` : `${began}, and the pod that works on it still runs.`);
+	const began = `${what} started ${age === null ? 'a short time' : span(age, 'sentence')} ago`;
+	return seen === null ? `${began} and may still be running.` : (seen === 'moves' ? `${began} and is still running.` : `${began}, and its client pod is still running.`);
 };
 
 const meaningOf = ({left, seen}: Work): string => {
 	switch (seen) {
 		case 'moves': {
-			return 'Wait until it ends: something was written while it was watched.';
+			return 'Wait for it to finish: the release changed while it was being watched.';
 		}
 
 		case 'runs': {
-			return 'Wait until that pod ends: it finishes the record itself, or its end proves that the client is gone.';
+			return 'Wait for that pod to exit. It will either complete the revision or leave a stale lock.';
 		}
 
 		case null: {
-			return `Wait: in ${span(left, 'sentence')} it counts as cut off. A client that waits writes nothing, so quiet proves nothing.`;
+			return `Wait: it is considered stale in ${span(left, 'sentence')}. Helm writes nothing while it waits, so inactivity does not prove that it stopped.`;
 		}
 	}
 };
@@ -65,19 +65,19 @@ const finding = (facts: Facts, work: Work): Finding => {
 		meaning: run?.helm ? 'Wait for that process to exit, then run triage again to see its outcome.' : meaningOf(work),
 		evidence: [
 			statusFor(revision, facts),
-			inRecord(revision, `counts as cut off from ${span(staleThreshold(facts.staleAfter, effectiveTimeout(facts.history, lockTimeout(facts.policies, facts.history)).seconds), 'sentence')} on`),
+			inRecord(revision, `considered stale after ${span(staleThreshold(facts.staleAfter, effectiveTimeout(facts.history, lockTimeout(facts.policies, facts.history)).seconds), 'sentence')}`),
 			...writtenBy(revision),
 			...(isUninstall ? [] : [...liveEvidence(facts), ...hookEvidence(facts, revision)]),
 			...clientEvidence(facts, revision),
 		],
 		options: [waitOption(
-			seen === null ? `${span(left, 'sentence')} more, or your word that its client is dead: --client-dead REASON` : 'its end',
-			'The client finishes the record itself, or the record counts as cut off.',
+			seen === null ? `${span(left, 'sentence')} more, or --client-dead REASON if you know that the client has exited` : 'the operation to finish',
+			'Either the Helm client finishes, or the operation becomes stale.',
 		)],
 		recommended: null,
 		avoid: [isUninstall
-			? 'Do not delete the record: what the uninstall has not reached yet would stay without one.'
-			: 'Do not roll back while the client may live: both end well, and two revisions stay deployed.'],
+			? 'Do not delete the release record: resources that are not yet deleted would be orphaned.'
+			: 'Do not roll back while Helm may be running: both operations succeed and leave two deployed revisions.'],
 	};
 };
 
@@ -108,18 +108,17 @@ const judge = (facts: Facts): Finding | null => {
 		});
 };
 
-/** Somebody may be at work on the release right now. */
 export const operationInProgress: Row = {
 	id: 'operation-in-progress',
 	title: 'An operation may be running',
 	severity: 'info',
 	words: {
-		meaning: 'The newest record is pending or uninstalling, and younger than the larger of --stale-after and three times Helm\'s timeout; or something of it moved while it was watched, Helm wrote to it within the last timeout, or a pod or local Helm process that works on it still runs. A client may well be at work on it.',
-		impact: 'Helm refuses a second upgrade meanwhile. That is the lock doing its work.',
-		evidence: 'The age of the record by the server\'s clock; Helm\'s newest write; what moves while it is watched (--watch-for 20s); the pod, CI job, controller or colleague that started it; its hook Jobs.',
-		safe: 'Wait until it ends or counts as cut off. Ask the one who started it. Whoever knows that the client is dead says so with --client-dead REASON.',
-		dangerous: 'Rolling back under a living client: both commands end well, and two revisions are deployed at once.',
-		sources: ['helm/helm issues 8987 and 11863', 'helm/helm pull request 7322', 'seen on Helm 3.22.0 and 4.3.1: a client that waits writes nothing'],
+		meaning: 'The latest revision is pending or uninstalling, and a Helm client may still be working on it. It is newer than --stale-after or three times Helm\'s timeout, whichever is longer, or there are signs of activity: a change while it was watched, a write by Helm within the last timeout period, or a running client pod or local Helm process.',
+		impact: 'Helm rejects other upgrades until the operation finishes. This is the purpose of the lock.',
+		evidence: 'Check the record\'s age by the server\'s clock, Helm\'s latest write, and the hook Jobs. Watch for changes with --watch-for 20s. Find the pod, CI job, controller or colleague that started the operation.',
+		safe: 'Wait until the operation finishes or becomes stale, or ask whoever started it. If you know that the client has exited, pass --client-dead REASON.',
+		dangerous: 'Rolling back while the client is running: both commands succeed and leave two deployed revisions.',
+		sources: ['helm/helm issues 8987 and 11863', 'helm/helm pull request 7322', 'verified on Helm 3.22.0 and 4.3.1: a waiting client writes nothing'],
 	},
 	judge,
 };

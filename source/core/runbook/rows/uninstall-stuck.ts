@@ -12,27 +12,30 @@ import {recommendRevision} from '../recommend.ts';
 import type {Evidence, Facts, Finding, Option, OptionId, Row} from '../types.ts';
 import {uninstallHangs} from '../no-record-left.ts';
 
-/** Which objects are still there, and what holds those that are being deleted. */
+/** Reports which resources still exist and which finalizers block their deletion. */
 const leftBehind = (facts: Facts): readonly Evidence[] => {
 	if (!facts.ownership.known) {
-		return [notSeen('which objects are left, and finalizers that hold them', 'not read')];
+		return [notSeen('remaining resources and their finalizers', 'not read')];
 	}
 
 	const stored = facts.ownership.value.filter(({revisions}) => revisions.includes(facts.history.believed.last ?? -1));
 	const there = stored.filter(({owner}) => owner.kind !== 'absent' && owner.kind !== 'unknown');
-	return [seenAt(`${there.length} of ${stored.length} stored objects ${there.length === 1 ? 'is' : 'are'} still there${leavingOwned(facts).length === 0 ? ', and none is being deleted' : ''}`, 'live objects'), ...leftEvidence(facts)];
+	return [seenAt(`${there.length} of ${stored.length} resources still ${there.length === 1 ? 'exists' : 'exist'}${leavingOwned(facts).length === 0 ? ', and none is being deleted' : ''}`, 'live resources'), ...leftEvidence(facts)];
 };
 
-/** Whether nothing was deleted yet, by what was seen: the record alone then takes the uninstall back. */
+/** If nothing has been deleted yet, updating the release record is enough to cancel the uninstall. */
 const isWhole = (facts: Facts): boolean => facts.ownership.known
 	&& facts.ownership.value.filter(({revisions}) => revisions.includes(facts.history.believed.last ?? -1)).every(({owner, leaving}) => owner.kind !== 'absent' && owner.kind !== 'unknown' && leaving === null);
 
-/** While an object is held on its way out neither way is open: what is put back in its place goes with it. */
+/**
+ * While a finalizer blocks deletion, neither uninstall nor rollback helps: anything written to a terminating resource
+ * is deleted with it.
+ */
 const holderOption = (facts: Facts): readonly Option[] => {
 	const holders = finalizersOf(leavingOwned(facts));
 	return holders.length === 0
 		? []
-		: [waitOption(holderAtWork(joinAnd(holders)), 'The objects go. Then the uninstall can be run again, or a rollback makes them anew; a rollback before that would write to objects that vanish.')];
+		: [waitOption(holderAtWork(joinAnd(holders)), 'The resources are deleted. Then uninstall again, or roll back to recreate them. An earlier rollback would only update terminating resources.')];
 };
 
 const recommend = (facts: Facts): OptionId | null => {
@@ -63,14 +66,14 @@ const judge = (facts: Facts): Finding | null => {
 		row: 'uninstall-stuck',
 		severity: 'critical',
 		confidence: overdue === null ? 'cannot-tell' : (facts.clientDead === null ? 'likely' : 'certain'),
-		title: `The uninstall did not end${age === null || facts.nowIsFloor ? '' : `: uninstalling for ${span(age, 'sentence')}`}.`,
+		title: `The uninstall did not finish${age === null || facts.nowIsFloor ? '' : `: uninstalling for ${span(age, 'sentence')}`}.`,
 		meaning: hooks.length > 0
-			? `A hook did not end, so nothing may be deleted yet. ${deployedRevision(history) === null ? 'Helm refuses upgrades: it finds no deployed revision.' : ''}`.trim()
-			: 'Some objects are gone and some may be left. Decide first whether the release should go or come back.',
+			? `A pre-delete hook did not finish, so the resources may all still exist. ${deployedRevision(history) === null ? 'Helm rejects upgrades because there is no deployed revision.' : ''}`.trim()
+			: 'Some resources were deleted and others may remain. First decide whether to remove or restore the release.',
 		evidence: [
-			inRecord(last, `uninstalling, last written ${age === null ? 'at an unknown time' : `${span(age, 'sentence')} ago by the server's clock`}`),
-			...(facts.clientDead === null ? [] : [seenAt(`its client is dead: ${facts.clientDead}`, 'your word')]),
-			...(hooks.length === 0 ? [] : [inRecord(last, `pre-delete hooks started, their end is not stored: ${hookNames(hooks)}`)]),
+			inRecord(last, `uninstalling, last updated ${age === null ? 'at an unknown time' : `${span(age, 'sentence')} ago by the server's clock`}`),
+			...(facts.clientDead === null ? [] : [seenAt(`the Helm client was declared dead: ${facts.clientDead}`, '--client-dead')]),
+			...(hooks.length === 0 ? [] : [inRecord(last, `pre-delete hooks started but have no recorded result: ${hookNames(hooks)}`)]),
 			deployedNow(deployedRevision(history)),
 			...writtenBy(last),
 			...leftBehind(facts),
@@ -78,31 +81,30 @@ const judge = (facts: Facts): Finding | null => {
 		options: [
 			...holderOption(facts),
 			...(isWhole(facts) ? [bringBackOption(facts, last.revision)] : []),
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `The release is back (${why}); what was deleted is created anew, empty claims for lost ones.`})]),
-			uninstallOption(facts, {title: 'Uninstall again', noHooks: false, effect: hooks.length === 0 ? 'Deletes what is left and the records.' : 'Runs the pre-delete hooks again first, and ends the same way while they fail.'}),
-			...(hooks.length === 0 ? [] : [uninstallOption(facts, {title: 'Uninstall without hooks', noHooks: true, effect: 'Skips the hooks and deletes what is left and the records. What the hooks were to save or to take down stays undone.'})]),
+			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `Restores the release (${why}). Deleted resources are recreated; deleted PVCs come back empty.`})]),
+			uninstallOption(facts, {title: 'Uninstall again', noHooks: false, effect: hooks.length === 0 ? 'Deletes the remaining resources and the release records.' : 'Reruns the pre-delete hooks first, and gets stuck again if they still fail.'}),
+			...(hooks.length === 0 ? [] : [uninstallOption(facts, {title: 'Uninstall without hooks', noHooks: true, effect: 'Deletes the remaining resources and the release records. Any backup or cleanup that the hooks perform is skipped.'})]),
 			...finalizerOptions(facts),
 		],
 		recommended: recommend(facts),
 		avoid: [
-			'Do not strip finalizers: what they guard outside of the cluster stays behind.',
-			`Do not delete the ${readByHelm(history).length === 1 ? 'record' : 'records'}: the objects left would have no owner.`,
+			'Do not remove finalizers: the external resources they clean up would be left behind.',
+			`Do not delete the release ${readByHelm(history).length === 1 ? 'record' : 'records'}: the remaining resources would be orphaned.`,
 		],
 	};
 };
 
-/** A deletion that began and did not come to its end. */
 export const uninstallStuck: Row = {
 	id: 'uninstall-stuck',
-	title: 'An uninstall did not end',
+	title: 'An uninstall did not finish',
 	severity: 'critical',
 	words: {
-		meaning: 'Helm writes uninstalling before it deletes anything, and leaves it when a pre-delete hook fails, when an object cannot be deleted, and when the client is stopped.',
-		impact: 'It is no lock, but an upgrade ends with "has no deployed releases" unless an older record is still labelled deployed, and install says that the name is in use. Some objects may be gone.',
-		evidence: 'The state of the pre-delete hook\'s Job; objects with a deletion time and the finalizers that hold them; whether the controllers of these finalizers still run.',
-		safe: 'Decide whether the release should go or come back. To go: bring back the controller that a finalizer waits for, then uninstall again; with --no-hooks only where the hook alone blocks and is understood. To come back: where nothing is missing, helm-triage uninstall --bring-back, which writes the record alone; else roll back to what ran, which makes anew what is gone.',
-		dangerous: 'Stripping all finalizers. Deleting the record, which leaves objects without an owner. Deleting custom resource definitions first.',
-		sources: ['helm/helm issues 11513, 10113 and 8380', 'projectsveltos/addon-controller issue 1632', 'pkg/action/uninstall.go of Helm 3 and 4', 'tried on Helm 3.22.0 and 4.3.1'],
+		meaning: 'Helm sets the status to uninstalling before it deletes anything. The status remains if a pre-delete hook fails, a resource cannot be deleted, or the client is interrupted.',
+		impact: 'The release is not locked, but upgrades fail with "has no deployed releases" unless an older record is still labeled deployed, and installs fail because the name is in use. Some resources may already be deleted.',
+		evidence: 'Check the pre-delete hook\'s Job, resources with a deletionTimestamp and their finalizers, and whether the controllers for those finalizers are running.',
+		safe: 'To remove the release, restore any controller that a finalizer depends on, then uninstall again. Use --no-hooks only if a hook is the sole blocker and you know what it does. To restore the release when no resources are missing, run helm-triage uninstall --bring-back, which only updates the record. Otherwise roll back to the last working revision, which recreates deleted resources.',
+		dangerous: 'Removing all finalizers. Deleting the release record, which orphans its resources. Deleting CRDs first.',
+		sources: ['helm/helm issues 11513, 10113 and 8380', 'projectsveltos/addon-controller issue 1632', 'pkg/action/uninstall.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	judge,
 };
