@@ -1,7 +1,7 @@
-/** Time as a port, so that tests and demos decide what time it is. */
+/** An injectable clock, so that tests and the demo can control time. */
 export type Clock = {
 	/** Milliseconds since the epoch. */
 	readonly now: () => number;
-	/** Resolves after so many milliseconds, at once when the signal aborts. */
+	/** Resolves after the delay, or immediately when the signal aborts. */
 	readonly sleep: (milliseconds: number, signal: AbortSignal) => Promise<void>;
 };

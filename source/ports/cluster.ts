@@ -12,105 +12,135 @@ export type ServedKind = {
 	readonly namespaced: boolean;
 };
 
-/** What fresh discovery found, and which API groups did not answer: a kind of those is not gone, it is unknown. */
+/** The result of API discovery. Kinds in a group that did not respond are unknown, not removed. */
 export type Discovery = {
 	readonly kinds: readonly ServedKind[];
-	/** Group versions as `metrics.k8s.io/v1beta1`; usually an aggregated API whose own server is down. */
+	/**
+	 * Group versions that did not respond, such as `metrics.k8s.io/v1beta1`. This usually means that an aggregated API
+	 * server is down.
+	 */
 	readonly unanswered: readonly string[];
 };
 
 /**
-A whole live object, or what is known of its absence.
-
-`here` carries the object with `apiVersion` and `kind` in it, also where the server left them out; the apiVersion is the one that it was read in, another one of the same kind where the one asked for is no longer served. `absent` is certain. `unseen` is a folder that holds nothing of that kind and namespace, so that nobody knows.
-*/
+ * The result of reading a live resource.
+ * - `here`: it exists. `apiVersion` and `kind` are always set. If the requested version is no longer served, another
+ * version is returned.
+ * - `absent`: it does not exist.
+ * - `unseen`: unknown, because the offline input has nothing of that kind and namespace.
+ */
 export type LiveAnswer =
 	| {readonly found: 'here'; readonly value: JsonValue}
 	| {readonly found: 'absent'}
 	| {readonly found: 'unseen'};
 
-/** Which objects are listed. Selectors are those of the API (`a=b,c in (d,e)`; `involvedObject.name=x`). */
+/** Selectors use Kubernetes syntax, such as `a=b,c in (d,e)` or `involvedObject.name=x`. */
 export type ListQuery = {
 	readonly apiVersion: string;
 	readonly kind: string;
-	/** Null is all namespaces, and what a cluster-scoped kind has. */
+	/** Null for all namespaces or a cluster-scoped kind. */
 	readonly namespace: string | null;
 	readonly labelSelector: string | null;
 	readonly fieldSelector: string | null;
-	/** Objects at most; null for all. */
+	/** The maximum number of resources, or null for no limit. */
 	readonly limit: number | null;
 };
 
-/** One apply of Helm's that is tried and not done. */
+/** A dry run of the server-side apply that Helm would send. */
 export type DryRunQuery = {
-	/** The desired object whole: what is stored, and what Helm adds when it applies. */
+	/** The resource from the manifest, including the metadata that Helm adds. */
 	readonly object: JsonValue;
-	/** Whether fields that other managers own are taken, as `--force-conflicts` does. */
+	/** Whether to take fields from other field managers, like `--force-conflicts`. */
 	readonly force: boolean;
 	readonly manager: 'helm';
 };
 
-/** A field that another manager owns with another value, as the server says it. */
+/** A field that another field manager owns with a different value. */
 export type ApplyConflict = {
-	/** Empty where the server's words could not be read. */
+	/** Empty if the server's message could not be parsed. */
 	readonly manager: string;
 	readonly subresource: string | null;
-	/** Null for a manager that applies: the server names the version of updates alone. */
+	/** Null for Apply operations. The server only reports the version for Update operations. */
 	readonly apiVersion: string | null;
 	/** As the server prints it: `.spec.replicas`, `.spec.template.spec.containers[name="api"].image`. */
 	readonly path: string;
 };
 
 /**
-What the API server would make of an apply.
-
-`refused` is about this one object. `dry-run-forbidden`: a webhook that would act on the world is in the way, so that nothing can be told; `invalid`: the object itself; `forbidden`: a right is missing (then `verb` is the verb and resource, `patch deployments.apps`), or a quota or a policy is in the way (`verb` null); `not-found`: its kind or namespace.
-*/
+ * The result of a server-side apply dry run. A rejection applies only to this resource:
+ * - `dry-run-forbidden`: a webhook with side effects prevents dry runs, so the outcome is unknown.
+ * - `invalid`: the resource failed validation.
+ * - `forbidden`: `verb` names the missing permission, such as `patch deployments.apps`. It is null for a quota or
+ * policy denial.
+ * - `not-found`: the kind or namespace does not exist.
+ */
 export type ApplyAnswer =
 	| {readonly kind: 'applied'; readonly value: JsonValue}
 	| {readonly kind: 'conflict'; readonly conflicts: readonly ApplyConflict[]; readonly message: string}
 	| {readonly kind: 'refused'; readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other'; readonly message: string; readonly verb: string | null};
 
-/** Whose log is read, and how much of its end. */
+/** Selects a container and how much of the end of its log to read. */
 export type LogQuery = {
 	readonly namespace: string;
 	readonly pod: string;
 	readonly container: string;
-	/** Of the container's run before the present one. */
+	/** Whether to read the previous container instance, like `kubectl logs --previous`. */
 	readonly previous: boolean;
 	readonly lines: number;
 	readonly bytes: number;
 };
 
-/** Whether a person may do something: a verb on a resource of a group (empty for the core group; `pods/log` is a resource), in a namespace; namespace null for what is cluster-scoped. */
+/**
+ * An RBAC permission to check. `group` is empty for the core group, `resource` may be a subresource such as `pods/log`,
+ * and `namespace` is null for cluster scope.
+ */
 export type RightQuestion = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null};
 
 /**
-The cluster beyond Helm's records, or what stands beside them in a folder. It changes nothing.
-
-Implementations: `adapters/kubernetes`, `adapters/directory`, `adapters/memory`. One contract suite runs on all: `test/contracts/cluster.ts`.
-*/
+ * Read-only access to everything in the cluster other than release records.
+ * The Kubernetes, offline and in-memory implementations share one contract test suite.
+ */
 export type Cluster = {
-	/** Which cluster this is, read afresh: the server's address and the uid of namespace `kube-system`. A folder knows neither, and says null. */
+	/**
+	 * Reads the server address and the UID of the `kube-system` namespace, without caching. Both are null for offline
+	 * input.
+	 */
 	readonly identity: (signal: AbortSignal) => Promise<Result<ClusterIdentity>>;
-	/** What the API server serves now, never from a cache: a stale discovery cache changes what Helm does. Problem `not-found` for a folder, which holds no discovery. */
+	/**
+	 * Runs API discovery without caching, since stale discovery data changes what Helm does. Fails with `not-found` for
+	 * offline input that has no discovery data.
+	 */
 	readonly discover: (signal: AbortSignal) => Promise<Result<Discovery>>;
-	/** One live object's metadata; null when it is not there. Problems: `forbidden` names the verb; `not-found` for a folder where nobody knows. */
+	/**
+	 * Reads a live resource's metadata, or null if it does not exist. Errors: `forbidden`, or `not-found` if the
+	 * offline input does not cover it.
+	 */
 	readonly look: (target: ObjectName, signal: AbortSignal) => Promise<Result<LiveObject | null>>;
 	/**
-	Whole live objects, many at once, in the order in which they were asked for. A namespaced kind without a namespace is looked for in the session's.
-
-	Each has its own outcome: where one may not be read (`forbidden` names verb and resource), the others are.
-	*/
+	 * Reads live resources and returns one result per target, in order, so a `forbidden` error does not affect the
+	 * others. The namespace defaults to the session's.
+	 */
 	readonly read: (targets: readonly ObjectName[], signal: AbortSignal) => Promise<ReadonlyArray<Result<LiveAnswer>>>;
-	/** Whole objects of one kind, page by page; none of a kind that is not served. Problems: `forbidden` names verb and resource; `not-found` for a folder that holds nothing of that kind and namespace, so that nobody knows. */
+	/**
+	 * Lists resources of one kind, following pagination. A kind that is not served gives an empty list. Errors:
+	 * `forbidden`, or `not-found` if the offline input does not cover that kind and namespace.
+	 */
 	readonly list: (query: ListQuery, signal: AbortSignal) => Promise<Result<readonly JsonValue[]>>;
-	/** What a server-side apply would do, by a dry run that changes nothing. Problem `usage` where there is no server to ask. */
+	/** Runs a server-side apply as a dry run. Fails with `usage` if there is no API server. */
 	readonly dryRunApply: (query: DryRunQuery, signal: AbortSignal) => Promise<Result<ApplyAnswer>>;
-	/** The end of a container's log, oldest line first, raw; null when there is none: the pod is gone, or the container did not run (before). Problem `not-found` for a folder, which holds no logs. */
+	/**
+	 * Reads the last lines of a container's log, unredacted and oldest first. Returns null if the pod or container
+	 * instance does not exist. Fails with `not-found` for offline input without logs.
+	 */
 	readonly log: (query: LogQuery, signal: AbortSignal) => Promise<Result<readonly string[] | null>>;
-	/** What the person may do, in the order of the questions, by reviews that the server answers and does not store; null where it does not say. Problem `not-found` for a folder, which knows no persons. */
+	/**
+	 * Checks the user's RBAC permissions without storing anything. Results are in query order, with null for unknown.
+	 * Fails with `not-found` for offline input.
+	 */
 	readonly may: (questions: readonly RightQuestion[], signal: AbortSignal) => Promise<Result<ReadonlyArray<boolean | null>>>;
-	/** The person's name as the cluster knows them, by a review that it answers and does not store; null where it does not say: an older server, or one that knows no persons. Problem `not-found` for a folder. */
+	/**
+	 * Returns the authenticated username, or null if the server does not report it, as older versions do not. Fails
+	 * with `not-found` for offline input.
+	 */
 	readonly whoAmI: (signal: AbortSignal) => Promise<Result<string | null>>;
 };

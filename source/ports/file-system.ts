@@ -3,30 +3,48 @@ import type {Result} from '../core/problem/problem.ts';
 
 export type {JournalEntry} from '../core/journal/journal-text.ts';
 
-/** One file of a backup; a live object's name begins with `objects/`. */
+/** A file in a backup. Live resources are stored under `objects/`. */
 export type BackupFile = {readonly name: string; readonly content: string};
 
 /** The log of a finished Helm run, which may not be redacted yet. `file` is null if no log was found. */
 export type HelmLog = {readonly file: string | null; readonly output: string};
 
-/** The state folder (`$XDG_STATE_HOME/helm-triage`): journal and backups. Folders 0700, files 0600. In a demo all of it is in memory. */
+/**
+ * Stores the journal and backups in `$XDG_STATE_HOME/helm-triage`, with mode 0700 for directories and 0600 for files.
+ * The demo keeps them in memory.
+ */
 export type FileSystem = {
 	/** Appends one line to the journal, flushed before it returns. */
 	readonly journal: (entry: JournalEntry) => Promise<Result<null>>;
-	/** Writes `backups/ID/NAME` files, byte for byte, and returns the folder's path (in a demo, words). Refuses to overwrite. */
+	/**
+	 * Writes files to `backups/ID/NAME` byte for byte and never overwrites. Returns the directory's path, or a
+	 * description in the demo.
+	 */
 	readonly backup: (id: string, files: readonly BackupFile[]) => Promise<Result<string>>;
-	/** The ids of all backups, the newest first; none where nothing was ever saved. */
+	/** Lists all backup IDs, newest first. */
 	readonly listBackups: () => Promise<Result<readonly string[]>>;
-	/** The files of one backup, in the order of their names, byte for byte. Problem `not-found` when there is none of that id. */
+	/** Reads a backup's files byte for byte, sorted by name. Fails with `not-found` for an unknown ID. */
 	readonly readBackup: (id: string) => Promise<Result<readonly BackupFile[]>>;
-	/** The entries of the journal, oldest first, and the lines of it that are no entry (cut off by a crash), which are counted. A journal that was never begun has none. */
+	/**
+	 * Reads the journal, oldest entry first. `unreadable` counts malformed lines, such as those truncated by a crash. A
+	 * missing journal is treated as empty.
+	 */
 	readonly readJournal: () => Promise<Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>>;
-	/** Reads the log of the run that a journal entry announced. Null while its helm-triage or its Helm may be running. Absent in memory, where Helm cannot outlive us. */
+	/**
+	 * Reads the Helm log for a journal entry. Returns null while the helm-triage or Helm process may still be running.
+	 * The in-memory backend does not need this.
+	 */
 	readonly readHelmLog?: (start: JournalEntry) => Promise<Result<HelmLog | null>>;
-	/** Replaces such a log with its redacted text and returns its new path. */
+	/** Replaces a Helm log with its redacted text and returns its new path. */
 	readonly replaceHelmLog?: (file: string, redacted: string) => Promise<Result<string>>;
-	/** Writes a file of the person's own choice, readable by them alone (0600), and says where it is: its path, or in a demo words. Problem `usage` where it exists, unless `overwrite`, and where it cannot be written. */
+	/**
+	 * Writes a file with mode 0600 and returns its path, or a description in the demo. Fails with `usage` if it cannot
+	 * be written, or if it exists and `overwrite` is false.
+	 */
 	readonly saveFile: (path: string, content: string, overwrite: boolean) => Promise<Result<string>>;
-	/** Reads a file, or standard input for `-`, up to `limit` bytes. Problem `usage` for a directory, `not-found` when there is none. */
+	/**
+	 * Reads up to `limit` bytes from a file, or from standard input for `-`. Errors: `usage` for a directory,
+	 * `not-found` for a missing file.
+	 */
 	readonly readInput: (path: string, limit: number, signal: AbortSignal) => Promise<Result<Uint8Array>>;
 };

@@ -2,7 +2,7 @@ import type {HelmProcess} from '../core/lock/own-run.ts';
 import type {HelmFound} from '../core/helm/found.ts';
 import type {Result} from '../core/problem/problem.ts';
 
-/** How a run of Helm ended. `output` is the last part of what it printed, raw: it is redacted where it is shown. */
+/** The result of a Helm process. `output` is the end of its output and must be redacted before display. */
 export type HelmExit = {
 	readonly exitCode: number | null;
 	readonly signal: string | null;
@@ -18,16 +18,18 @@ export type HelmKubeconfig = {
 	readonly onRewritten?: (text: string) => void;
 };
 
-/** Running Helm. In a demo the runner walks the transition table of `core/ledger` on the cluster in memory. */
+/** Runs the Helm CLI. The demo simulates Helm's status transitions on the in-memory cluster instead. */
 export type HelmRunner = {
-	/** Finds Helm and its version without touching a cluster. Problems: `helm-missing`, `helm-unsupported` (unreadable version). */
+	/**
+	 * Finds the Helm binary and its version without contacting a cluster. Errors: `helm-missing`, or `helm-unsupported`
+	 * if the version cannot be parsed.
+	 */
 	readonly find: (signal: AbortSignal) => Promise<Result<HelmFound>>;
-	/** The Helms that earlier starts began and that still run on this machine: a lost terminal leaves them running. */
+	/** Lists local Helm processes that earlier helm-triage runs left running, for example after a lost terminal. */
 	readonly running: () => Promise<readonly HelmProcess[]>;
 	/**
-	Runs Helm with these arguments in a session of its own, and gives its output line by line as it comes.
-
-	Aborting the signal interrupts Helm (SIGINT, then SIGTERM); Helm may then leave a lock, which is the caller's to say.
-	*/
+	 * Runs Helm as a detached process and streams its output lines. Aborting sends SIGINT, then SIGTERM. This may leave
+	 * the release locked, which the caller must report.
+	 */
 	readonly run: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>;
 };

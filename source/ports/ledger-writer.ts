@@ -1,30 +1,28 @@
 import type {StoredObject, StoredRecord} from '../core/object/stored-object.ts';
 import type {Result} from '../core/problem/problem.ts';
 
-/** What a record is to hold. */
 export type RecordContent = {
-	/** The `release` value as the API shows it: for a Secret with its outer base64. */
+	/** The `release` value as the API returns it. For a Secret, this includes the outer base64 layer. */
 	readonly payload: string;
 	/** All labels of the record, not only those that change. */
 	readonly labels: Readonly<Record<string, string>>;
 };
 
 /**
-Writing Helm's records, one at a time: body and labels together, and only while the record is as it was read.
-
-None of these can be interrupted: a write is done, or it is not. Where the answer was lost on the way, the record is read again to find out, and a Problem says so if that fails too.
-
-Problems: `moved` when somebody else has written, deleted or made the record anew meanwhile (nothing is written then), `forbidden` with the missing verb, and those of a connection.
-
-Implementations: `adapters/kubernetes`, `adapters/memory`; a folder has none. One contract suite runs on all: `test/contracts/ledger-writer.ts`.
-*/
+ * Writes release records. Body and labels change together, and only if the record is unchanged since it was read.
+ * Writes are atomic and cannot be canceled. If a response is lost, the record is read again to determine the outcome,
+ * and an error is returned if that fails too.
+ * Errors: `moved` if another client changed, deleted or recreated the record (nothing is written), `forbidden`, and
+ * connection errors.
+ */
 export type LedgerWriter = {
-	/** Gives the record as it is afterwards. Everything beside payload and labels stays. Needs the verb `update`. */
+	/** Replaces only the payload and labels, and returns the updated record. Requires the `update` permission. */
 	readonly rewrite: (record: StoredRecord, content: RecordContent) => Promise<Result<StoredRecord>>;
-	/** Needs the verb `delete`. */
+	/** Requires the `delete` permission. */
 	readonly remove: (object: StoredObject) => Promise<Result<null>>;
 	/**
-	Makes a record that is not there: one that is gone, anew from the text of a backup, or one of a new revision. The API gives it uid, resourceVersion and creation time; labels, annotations, type and payload are as given. `moved` when the name is taken. Needs the verb `create`.
-	*/
+	 * Creates a record, either from a backup or for a new revision. The API server assigns its UID, resourceVersion and
+	 * creation time. Fails with `moved` if the name is taken. Requires the `create` permission.
+	 */
 	readonly restore: (record: StoredRecord) => Promise<Result<StoredRecord>>;
 };

@@ -2,7 +2,7 @@ import type {StoredRecord} from '../core/object/stored-object.ts';
 import type {JsonValue} from '../core/record/types.ts';
 import type {ServedKind} from './cluster.ts';
 
-/** A live object of a recorded cluster, whole, as the API showed it. */
+/** A recorded resource, exactly as the API returned it. */
 export type ScenarioObject = {
 	readonly apiVersion: string;
 	readonly kind: string;
@@ -11,22 +11,22 @@ export type ScenarioObject = {
 	readonly value: JsonValue;
 };
 
-/** What a container wrote last, the oldest line first. */
+/** The last lines of a container's log, oldest first. */
 export type ScenarioLog = {
 	readonly namespace: string;
 	readonly pod: string;
 	readonly container: string;
-	/** Of the run before the present one. */
+	/** Whether the log is from the previous container instance. */
 	readonly previous: boolean;
 	readonly lines: readonly string[];
 };
 
-/** A kind of which every object was listed in these namespaces. */
+/** A kind whose resources were all recorded in these namespaces. */
 export type ListedKind = {readonly apiVersion: string; readonly kind: string; readonly namespaces: readonly string[]};
 
-/** What `scenario.json` says of a recorded cluster: all that its objects do not say themselves. */
+/** The contents of `scenario.json`: information about the cluster that its resources do not contain. */
 export type ScenarioFacts = {
-	/** One or two words for the header. */
+	/** A short name for the UI header. */
 	readonly name: string;
 	/** Server time of the recording, milliseconds since the epoch. */
 	readonly serverTime: number;
@@ -35,25 +35,27 @@ export type ScenarioFacts = {
 	readonly server: string | null;
 	/** The namespace of the context. */
 	readonly namespace: string;
-	/** Uid of namespace `kube-system`. */
+	/** The UID of the `kube-system` namespace. */
 	readonly clusterUid: string | null;
-	/** As Helm prints it, `v4.3.1`; null where Helm was not recorded. */
+	/** For example `v4.3.1`. Null if it was not recorded. */
 	readonly helmVersion: string | null;
-	/** As the API server says it, `v1.37.2`. */
+	/** For example `v1.37.2`. */
 	readonly kubernetesVersion: string | null;
-	/** What the API server served. */
+	/** The result of API discovery. */
 	readonly kinds: readonly ServedKind[];
-	/** What was listed whole when it was recorded: an object of these kinds and namespaces that is not held was not there. */
+	/**
+	 * The kinds and namespaces that were recorded in full. Within them, a resource missing from the recording did not
+	 * exist.
+	 */
 	readonly listed: readonly ListedKind[];
 	/** The logs that were recorded; most recordings have none. */
 	readonly logs: readonly ScenarioLog[];
 };
 
 /**
-A recorded cluster: a folder of objects as dumps write them, and `scenario.json`.
-
-One scenario serves as unit fixture, journey start, demo and picture: `adapters/directory` reads it, `adapters/memory` lets it live.
-*/
+ * A recorded cluster: a directory of resource dumps plus `scenario.json`. Used for test fixtures, the demo and
+ * screenshots.
+ */
 export type Scenario = ScenarioFacts & {
 	readonly records: readonly StoredRecord[];
 	readonly objects: readonly ScenarioObject[];

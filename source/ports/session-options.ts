@@ -1,6 +1,6 @@
-/** What the command line (or the start of the terminal UI) asks for; `composition.ts` turns it into a session. */
+/** The command-line options from which a session is created. */
 export type SessionOptions = {
-	/** The bundled cluster in memory. */
+	/** Whether to use the bundled in-memory demo cluster. */
 	readonly demo: boolean;
 	/** A file or folder to read records from instead of a cluster; `-` is standard input. */
 	readonly from: string | null;
@@ -10,23 +10,23 @@ export type SessionOptions = {
 	readonly asUser?: string | null;
 	/** The groups to impersonate, as given by `--as-group`. */
 	readonly asGroups?: readonly string[];
-	/** As given by `-n`; null when it was not. */
+	/** The value of `-n`, or null if it is not set. */
 	readonly namespace: string | null;
 	readonly allNamespaces: boolean;
-	/** As given by `--driver`; null means Helm's own choice (`HELM_DRIVER`, else Secrets). */
+	/** The value of `--driver`. Null uses Helm's default: `HELM_DRIVER`, or else Secrets. */
 	readonly driver: string | null;
 	readonly readOnly: boolean;
-	/** Milliseconds without a byte after which a request is given up; 0 means no limit. */
+	/** The idle timeout for requests, in milliseconds. 0 disables it. */
 	readonly requestTimeout: number;
-	/** File for what was asked and answered, redacted; null for none. */
+	/** The file for a redacted trace of requests and responses, or null to disable tracing. */
 	readonly trace: string | null;
-	/** As given by `--config`; null means the file of the XDG config folder, where there is one. */
+	/** The value of `--config`. Null uses the file in the XDG config directory, if it exists. */
 	readonly config: string | null;
-	/** As given by `--helm`; null means `HELM_BIN` (as a plugin), else PATH. */
+	/** The value of `--helm`. Null uses `HELM_BIN`, which Helm sets for plugins, or else searches PATH. */
 	readonly helm: string | null;
-	/** Seconds. */
+	/** The value of `--stale-after`, in seconds. */
 	readonly staleAfter: number;
-	/** Seconds, as given by `--watch-for`; null when it was not. */
+	/** The value of `--watch-for` in seconds, or null if it is not set. */
 	readonly watchFor: number | null;
 	readonly clientDead: string | null;
 	readonly maxDecodedBytes: number;

@@ -9,20 +9,23 @@ import type {LedgerStore} from './ledger-store.ts';
 import type {LedgerWriter} from './ledger-writer.ts';
 import type {ObjectWriter} from './object-writer.ts';
 
-/** Records decoded in this session by `stateKey`: each state of each object is decoded once. */
+/** Caches decoded release records, so that each version of a record is decoded only once. */
 export type RecordCache = Map<string, DecodedRecord>;
 
-/** Where the session looks, resolved once from flags, environment and kubeconfig. */
+/** The target cluster and namespace, resolved once from flags, the environment and the kubeconfig. */
 export type Place = {
 	readonly context: string | null;
 	readonly server: string | null;
-	/** The namespace that a NAME without one is looked up in. */
+	/** The default namespace for release names. */
 	readonly namespace: string;
-	/** True when a list looks at all namespaces that may be read. */
+	/** Whether listings cover all readable namespaces. */
 	readonly allNamespaces: boolean;
-	/** What the header says of a world that is not live: `DEMO`, or `snapshot of …`; null for a cluster. */
+	/** The header label for an offline backend, such as `DEMO`. Null for a live cluster. */
 	readonly mark: string | null;
-	/** Helm's global flags that choose this cluster beyond context and namespace (`--kubeconfig=…`, `--kube-apiserver=…`), never a token; empty when none is needed. */
+	/**
+	 * Helm flags that select this cluster in addition to context and namespace, such as `--kubeconfig` or
+	 * `--kube-apiserver`. Never includes a token.
+	 */
 	readonly helmFlags: readonly string[];
 };
 
@@ -32,37 +35,42 @@ export type TerminalSharing = {
 	borrow: (<T>(login: () => Promise<T>) => Promise<T>) | null;
 };
 
-/** One run of the program in one world: what use cases get. */
+/** The backend, services and settings for one run of the program. */
 export type Session = {
 	readonly world: 'cluster' | 'folder' | 'demo';
 	readonly place: Place;
 	readonly driver: 'secret' | 'configmap' | null;
 	readonly store: LedgerStore;
-	/** Null where nothing may be written: in a folder, and in a read-only session. */
+	/** Null for offline input and in read-only mode. */
 	readonly writer: LedgerWriter | null;
-	/** Writes live objects; null where nothing may be written. */
+	/** Writes live resources. Null for offline input and in read-only mode. */
 	readonly objects: ObjectWriter | null;
 	readonly cluster: Cluster | null;
 	readonly helm: HelmRunner | null;
-	/** Absent where no login can be needed. */
+	/** Absent for backends that never prompt for a login. */
 	readonly terminal?: TerminalSharing;
 	readonly clock: Clock;
 	readonly files: FileSystem;
 	readonly redactor: Redactor;
 	readonly cache: RecordCache;
-	/** What a person or a team settled in the config file. */
 	readonly config: Config;
-	/** Flags that make another run of helm-triage look at the same place, without the namespace: `--demo`, `--from=PATH`, or those of context and kubeconfig. */
+	/**
+	 * Flags that point another helm-triage command at the same backend: `--demo`, `--from=PATH`, or the context and
+	 * kubeconfig flags. Excludes the namespace.
+	 */
 	readonly ownFlags: readonly string[];
 	readonly readOnly: boolean;
-	/** Seconds below which a lock is not called stale without positive evidence. */
+	/** The minimum age in seconds before a lock is considered stale without direct evidence. */
 	readonly staleAfter: number;
-	/** Seconds for which a lock is watched for signs of its client, as `--watch-for` gives them; null where it was not given: the terminal UI watches for a while then, commands do not. */
+	/**
+	 * How many seconds to watch a lock for client activity (`--watch-for`). If null, the UI watches briefly and
+	 * commands do not watch.
+	 */
 	readonly watchFor: number | null;
 	/** Overrides `watchFor` for the watch that follows an action, in seconds. */
 	readonly watchAfterAction?: number;
-	/** The person's word that the client of a lock is dead; lifts the threshold. */
+	/** The reason given with `--client-dead`, which overrides the stale lock threshold. */
 	readonly clientDead: string | null;
-	/** Bytes that a record may decompress to. */
+	/** The maximum decompressed size of a release record. */
 	readonly maxDecodedBytes: number;
 };

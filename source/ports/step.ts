@@ -1,9 +1,9 @@
 import type {Result} from '../core/problem/problem.ts';
 
-/** What a long read or action gives on its way: progress, or a value that is already worth showing. */
+/** An update from a long-running operation: its progress, or a partial result that can already be displayed. */
 export type Step<T> =
 	| {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: number | null}
 	| {readonly kind: 'partial'; readonly value: T};
 
-/** The shape of every use case and of every long port call: steps on the way, a result at the end. */
+/** A long-running operation that yields updates and returns a result. */
 export type Steps<T> = AsyncGenerator<Step<T>, Result<T>, void>;

@@ -20,19 +20,18 @@ import type {Terminal} from './terminal.ts';
 
 const sizeOf = ({stdout}: Terminal): Size => ({columns: stdout.columns > 0 ? stdout.columns : 80, rows: stdout.rows > 0 ? stdout.rows : 24});
 
-/** Milliseconds after news for which ages on screen count in seconds. */
+/** How long displayed ages keep updating every second after new data arrives. */
 const stirring = 65_000;
 
-/** Stops the whole job, as the terminal driver does on ctrl-z; execution goes on here after `fg`. */
+/** Suspends the process group, as the terminal driver does on ctrl-z. Execution resumes here after `fg`. */
 const stopJob = (): void => {
 	process.kill(0, 'SIGTSTP');
 };
 
 /**
-Runs the terminal UI until the person leaves it.
-
-An error of ours leaves the alternate screen first and is thrown then, so that whoever started this can print it where it stays visible.
-*/
+ * Runs the terminal UI until the user quits.
+ * Internal errors are thrown after leaving the alternate screen, so that they stay visible when the caller prints them.
+ */
 export const run = async (session: Session, terminal: Terminal, useCases: UseTable, release: InitialRelease | null = null): Promise<ExitCode> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
@@ -106,7 +105,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 	};
 
 	const runner = createRunner(useCases, (owner, event) => {
-		// What a use case has just learned may stand in texts that were shown before.
+		// Newly learned secrets may occur in text that is already cached.
 		show.forget();
 		lastNews = clock.now();
 		store.dispatch({
@@ -134,12 +133,14 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 
 	const onResize = (): void => {
 		store.dispatch({kind: 'resized', size: sizeOf(terminal), now: clock.now()});
-		// Ink draws the frame of the old size once more, and a terminal that became smaller wraps and scrolls it: what is then where, nobody knows.
+		// Ink draws one more frame at the old size. A smaller terminal wraps and scrolls it, so a full redraw is
+		// needed.
 		port.redraw();
 	};
 
 	if (stdin.isTTY) {
-		// What is typed ahead is not echoed into the first frame, and what was echoed before does not push it aside: a terminal keeps the cursor's column when it shows the other screen.
+		// Stop echoing type-ahead into the first frame. Also reset the cursor's column, which the alternate screen
+		// inherits.
 		stdin.setRawMode(true);
 		stdout.write('\r');
 	}
@@ -149,7 +150,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 		stdin,
 		alternateScreen: true,
 		incrementalRendering: true,
-		// Ink turns itself off where CI is set, also on a terminal.
+		// By default, Ink disables interactive mode when CI is set, even on a terminal.
 		interactive: stdout.isTTY,
 		maxFps: terminal.maxFps,
 		exitOnCtrlC: false,

@@ -17,10 +17,10 @@ const inProcess = async (session: Session): Promise<UseTable> => {
 };
 
 /**
-Opens the terminal UI on a session and gives the exit code when the person leaves it.
-
-The library that colours text looks at the environment once, when it is loaded, and does not know NO_COLOR; so it is told first, and everything that draws is loaded after.
-*/
+ * Starts the terminal UI and returns its exit code.
+ * The color library reads the environment once at import and ignores NO_COLOR, so FORCE_COLOR is set before any
+ * rendering code is imported.
+ */
 export const start = async (session: Session, {environment, release}: {readonly release?: InitialRelease | null | undefined; readonly environment: Readonly<Record<string, string | undefined>>}, terminal?: Terminal): Promise<ExitCode> => {
 	if (refusesColour(environment)) {
 		process.env['FORCE_COLOR'] = '0';
