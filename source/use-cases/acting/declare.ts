@@ -6,10 +6,10 @@ import {askPerson} from '../person.ts';
 import {readOwnEntries} from '../read-own-entries.ts';
 import {writeJournal, type Line} from './write-journal.ts';
 
-/** Writes down what was decided before anything is run: a journal that cannot be written stops the plan. */
+/** Records the action in the journal before it runs. If the journal cannot be written, the action must not start. */
 export const declare = async (session: Session, plan: Plan): Promise<Result<null>> => {
 	await askPerson(session);
-	// Settles a lost run first, so that its outcome is not attributed to this action.
+	// Record the outcome of any unattended Helm run first, so that it is not attributed to this action.
 	await readOwnEntries(session, plan.release);
 	const {clientDead, redactor} = session;
 	const locked = plan.steps.some(({id}) => id === 'watch');

@@ -6,23 +6,21 @@ import type {Steps} from '../../ports/step.ts';
 import {inside, type Progress} from '../progress.ts';
 import {moved} from './verify.ts';
 
-/** A plan as it was shown and confirmed, and how to make it anew. */
+/** The plan that the user confirmed. `again` rebuilds it from the current cluster state. */
 export type Confirmed = {readonly plan: Plan; readonly again: (signal: AbortSignal) => Steps<Plan>};
 
 const stoppedNow = (plan: Plan): {readonly subject: string; readonly hint: string} => isRollback(plan)
-	? {subject: 'The rehearsal', hint: 'Nothing was run. Rehearse again and look at the new plan.'}
-	: {subject: 'The plan', hint: 'Nothing was written. Look at the new plan.'};
+	? {subject: 'The rollback', hint: 'Nothing was run. Plan the action again and review the new plan.'}
+	: {subject: 'The plan', hint: 'Nothing was written. Review the new plan.'};
 
-/** A reason that speaks of an object without naming it is told with the object. */
+/** Adds the resource's name if the message does not already include it. */
 const inWords = ({code, message, object}: StopReason): string => `${code}: ${object === null || message.includes(object) ? '' : `${object}: `}${message}`;
 
 /**
-Makes the plan anew from cluster, records and objects as they are now, holds the one that was confirmed to it, and gives the new one: the same decision, by the objects as they are now.
-
-Problems: `moved`, `plan-stopped`, and those of making the plan.
-
-@yields Progress.
-*/
+ * Rebuilds the plan from the current cluster state, verifies that it matches the confirmed plan, and returns the new
+ * one.
+ * Errors: `moved`, `plan-stopped`, and planning errors.
+ */
 export async function * holdToPlan({plan, again}: Confirmed, signal: AbortSignal): AsyncGenerator<Progress, Result<Plan>, void> {
 	const fresh = yield * inside(again(signal));
 	if (!fresh.ok) {
@@ -31,10 +29,10 @@ export async function * holdToPlan({plan, again}: Confirmed, signal: AbortSignal
 
 	if (fresh.value.digest !== plan.digest) {
 		const changes = movedPlan(plan, fresh.value);
-		return moved(changes.length > 0 ? changes : ['the steps are others.']);
+		return moved(changes.length > 0 ? changes : ['the plan now has different steps.']);
 	}
 
 	const standing = standingReasons(fresh.value);
 	const {subject, hint} = stoppedNow(plan);
-	return standing.length === 0 ? ok(fresh.value) : fail('plan-stopped', `${subject} says stop now: ${standing.map(reason => inWords(reason)).join(' ')}`, hint);
+	return standing.length === 0 ? ok(fresh.value) : fail('plan-stopped', `${subject} is now blocked: ${standing.map(reason => inWords(reason)).join(' ')}`, hint);
 }

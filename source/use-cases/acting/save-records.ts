@@ -13,30 +13,31 @@ import {moved} from './verify.ts';
 
 const stamp = (milliseconds: number): string => new Date(milliseconds).toISOString().replaceAll(/[\-:]/gv, '').replace('.', '-').replace('Z', '');
 
-/** A backup's id: `TIME-NAMESPACE-NAME`, with milliseconds, so that two of one second do not meet. */
+/**
+ * Returns `TIME-NAMESPACE-NAME`. The time includes milliseconds, so that backups made in the same second do not
+ * collide.
+ */
 export const backupId = (milliseconds: number, {cluster, release}: Plan): string => `${stamp(milliseconds)}-${release.namespace ?? cluster.namespace}-${release.name}`;
 
-/** A backup: the id that `undo` takes, and the folder in words for a person. */
+/** `id` is the argument for `undo`, and `folder` is the location to display. */
 export type Saved = {readonly id: string; readonly folder: string};
 
-/** The records by their history, the live objects that are to be written, and what was seen before; null where that could not be judged. */
+/** `targets` are the live resources about to change. `seen` is the prior diagnosis, or null if it is unavailable. */
 type ToSave = {readonly history: History; readonly targets?: ReadonlyMap<string, JsonValue>; readonly seen: Seen | null; readonly beside?: readonly BackupFile[]};
 
 /**
-Saves every record of the release as the API gave it, byte for byte, and every live object that is to be written, whole, with the plan that they were saved for and what was seen before it.
-
-They are read anew for it, one by one, and each must still be in the state of the plan: what is saved is what the plan is about. Problems: `moved`, `state-unwritable`, and those of reading.
-
-@yields Progress.
-*/
+ * Backs up every release record byte for byte, along with the live resources about to change, the plan and the
+ * diagnosis. Records are read again and must be unchanged since planning.
+ * Errors: `moved`, `state-unwritable`, and read errors.
+ */
 export async function * saveRecords(session: Session, plan: Plan, {history, targets = new Map(), seen, beside = []}: ToSave, signal: AbortSignal): AsyncGenerator<Progress, Result<Saved>, void> {
 	const {revisions} = history;
 	const records: StoredRecord[] = [];
 	for (const {record: {object}} of revisions) {
-		yield {kind: 'progress', what: 'saving the records', done: records.length, total: revisions.length};
+		yield {kind: 'progress', what: 'backing up release records', done: records.length, total: revisions.length};
 		const read = await session.store.read(object, signal);
 		if (!read.ok) {
-			return read.problem.code === 'not-found' ? moved([`${object.name} is gone.`]) : read;
+			return read.problem.code === 'not-found' ? moved([`${object.name} was deleted.`]) : read;
 		}
 
 		records.push(read.value);

@@ -13,7 +13,7 @@ const revisionOf = ({labels, name}: StoredObject): number | null => {
 	return Number.isSafeInteger(label) && label > 0 ? label : parseRecordName(name)?.revision ?? null;
 };
 
-/** The records of a plan's release as they are now, by their metadata: one request. */
+/** Reads the current metadata of the release's records in one request. */
 export const seeRecords = async ({store}: Session, {release, cluster}: Plan, signal: AbortSignal): Promise<Result<readonly SeenRecord[]>> => {
 	const listed = await drained(inside(store.list({namespace: release.namespace ?? cluster.namespace, name: release.name}, signal)));
 	return listed.ok
@@ -27,20 +27,21 @@ export const seeRecords = async ({store}: Session, {release, cluster}: Plan, sig
 		: listed;
 };
 
-/** What a moved plan is refused with: what moved, and that nothing was done. */
 export const moved = (sentences: readonly string[]): {readonly ok: false; readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string}} => ({
 	ok: false,
 	problem: {
 		code: 'moved',
-		message: `Something moved since the preview: ${sentences.join(' ')}`,
-		hint: 'Nothing was run. Rehearse again and look at the new plan.',
+		message: `The plan is out of date: ${sentences.join(' ')}`,
+		hint: 'Nothing was run. Plan the action again and review the new plan.',
 	},
 });
 
-/** Holds a plan to the cluster as it is now: the same cluster, and every record as it was. Problem `moved`, and those of reading. */
+/**
+ * Verifies that the cluster identity and release records are unchanged since planning. Errors: `moved` and read errors.
+ */
 export const verify = async (session: Session, plan: Plan, signal: AbortSignal): Promise<Result<null>> => {
 	if (session.cluster === null) {
-		return fail('read-only', 'There is no cluster to act on.');
+		return fail('read-only', 'This action requires a cluster connection.');
 	}
 
 	const identity = await session.cluster.identity(signal);

@@ -70,8 +70,8 @@ export async function * watch<T extends Watched>(session: Session, checked: T, s
 /** The error for an action that completed while another client was writing to the release. */
 export const lateWriteProblem = (plan: Plan, completed: string, late: readonly Stranger[]): Problem => ({
 	code: 'action-failed',
-	message: `${completed}, but somebody else works on this release: ${late.map(({what}) => what).join(' ')}${hasWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
-	hint: `Make sure that it has ended, then look at \`helm-triage triage ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
+	message: `${completed}, but another client is changing this release: ${late.map(({what}) => what).join(' ')}${hasWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
+	hint: `Make sure that the other client has exited, then run \`helm-triage triage ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
 });
 
 /** The journal's one-line summary of a completed action: concurrent writes and a skipped watch. */

@@ -4,7 +4,7 @@ import type {JournalEntry} from '../../ports/file-system.ts';
 import type {Session} from '../../ports/session.ts';
 import {personOf} from '../person.ts';
 
-/** What a line of the journal says beyond where, what and when. */
+/** The fields of a journal entry that do not come from the plan or session. */
 export type Line = {
 	readonly action?: string;
 	readonly step: string | null;
@@ -14,10 +14,10 @@ export type Line = {
 	readonly details?: readonly string[];
 };
 
-/** An error as the user saw it, for a line's `details`. */
+/** Formats an error for a journal entry's `details`. */
 export const problemDetails = ({message, hint}: Problem): readonly string[] => hint === null ? [message] : [message, hint];
 
-/** Writes one line about a plan. A `reason` that may hold a secret must be redacted by the caller: the journal holds no values. */
+/** Appends a journal entry for a plan. The caller must redact `reason` if it could contain a secret. */
 export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason, details}: Line): Promise<Result<null>> => {
 	const {files, clock} = session;
 	const entry: JournalEntry = {

@@ -6,32 +6,31 @@ import {asKnown, readRecords} from '../read-records.ts';
 import {readStored, type Ground} from '../drift/read-stored.ts';
 import type {Look} from '../look-once.ts';
 
-/** Records whose bodies are read at most: the newest and the deployed one of each release. */
+/** Only the latest and deployed records of each release are read, up to this total. */
 const mostRecords = 400;
 
 const limit = 8;
 
-/** A release beside ours: what its newest record says, and which objects its newest and its deployed revision list. */
+/** Another release's status and the resources in its latest and deployed revisions. */
 export type Lister = {
 	readonly namespace: string;
 	readonly name: string;
 	readonly status: string | null;
 	readonly addresses: ReadonlySet<string>;
-	/** Whether everything that was to be read of it could be. */
+	/** Whether all of those revisions could be read. */
 	readonly isWhole: boolean;
 };
 
-/** The releases of some namespaces; `unlooked` are the namespaces whose releases could not all be read. */
+/** The releases found, and the namespaces in which some releases could not be read. */
 export type Listers = {readonly releases: readonly Lister[]; readonly unlooked: readonly string[]};
 
 type Mine = {readonly namespace: string; readonly name: string};
 
-/** What is said of namespaces that nobody named, and that could not all be read. */
+/** Used in place of a namespace name when a cluster-wide listing is incomplete. */
 export const elsewhere = 'other namespaces';
 
 const keyOf = ({kind, namespace, name}: StoredObject): string => `${kind}/${namespace ?? ''}/${name}`;
 
-/** The newest record of a release, and the ones that are labelled deployed. */
 const telling = (objects: readonly StoredObject[]): readonly StoredObject[] => {
 	const newest = objects.toSorted((a, b) => (storedRevision(b) ?? 0) - (storedRevision(a) ?? 0))[0]!;
 	return [newest, ...objects.filter(object => object !== newest && labelStatus(object) === 'deployed')];
@@ -47,7 +46,7 @@ const listersIn = async (look: Look, namespace: string | null, {mine, served}: {
 	const groups = groupRecords(listed.value.objects.map(object => asKnown(look, object))).filter(group => !(group.name === mine.name && group.namespace === mine.namespace));
 	const asked = groups.map(group => ({group, objects: telling(group.records.map(({object}) => object))}));
 	const wanted = asked.flatMap(({objects}) => objects).slice(0, mostRecords);
-	const read = await drained(readRecords(look, wanted, {limit, what: 'reading the other releases'}, signal));
+	const read = await drained(readRecords(look, wanted, {limit, what: 'reading other releases'}, signal));
 	if (!read.ok) {
 		return {releases: [], unlooked: [called]};
 	}
@@ -80,7 +79,10 @@ const listersIn = async (look: Look, namespace: string | null, {mine, served}: {
 	return {releases, unlooked: isCut ? [called] : []};
 };
 
-/** Reads what the other releases of these namespaces list, null for all that may be read: an object without their marks may be theirs all the same. */
+/**
+ * Reads the resources that other releases manage, since a resource can be in a release's manifest without having its
+ * ownership metadata. A null namespace means all readable namespaces.
+ */
 export const readListers = async (look: Look, namespaces: ReadonlyArray<string | null>, context: {readonly mine: Mine; readonly served: Ground['served']}, signal: AbortSignal): Promise<Listers> => {
 	const found = await Promise.all(namespaces.map(async namespace => listersIn(look, namespace, context, signal)));
 	const releases = new Map(found.flatMap(part => part.releases).map(release => [`${release.namespace}/${release.name}`, release]));

@@ -16,12 +16,15 @@ import type {Look} from '../look-once.ts';
 import {elsewhere, readListers, type Listers} from './read-listers.ts';
 import type {WantedObject} from './read-sources.ts';
 
-/** The objects as they are, and the namespaces whose releases could not all be read. */
+/**
+ * The live resources, and the namespaces in which some releases could not be read. `missing` counts manifest resources
+ * that do not exist yet.
+ */
 export type ReadObjects = {readonly objects: readonly AdoptObject[]; readonly unlooked: readonly string[]; readonly missing: number};
 
 type Mine = {readonly namespace: string; readonly name: string};
 
-/** One wanted object, the places where it may be, and what was found there. */
+/** A requested resource, the names it could resolve to, and the lookup result for each. */
 type Looked = {readonly wanted: WantedObject; readonly names: readonly ObjectName[]; readonly answers: ReadonlyArray<Result<LiveAnswer>>};
 
 const nobody: Pick<AdoptObject, 'marked' | 'listedBy' | 'listedHere'> = {marked: null, listedBy: [], listedHere: []};
@@ -39,7 +42,10 @@ const absent = (wanted: WantedObject, found: AdoptObject['found'], more: Partial
 	...more,
 });
 
-/** Whose an object is. What an object made, it owns, whatever marks were copied onto it, unless the chart itself hangs it there; below the marks of a release that is gone a tool counts. */
+/**
+ * An ownerReference takes precedence over copied Helm metadata, unless this release's manifest includes the resource. A
+ * managing tool counts as the owner if no existing release claims the resource.
+ */
 const ownerIn = (live: JsonValue, mine: Mine, {isListed, isGone}: {readonly isListed: boolean; readonly isGone: boolean}): ObjectOwner => {
 	const release = {release: mine.name, namespace: mine.namespace};
 	const owner = ownerOf(live, release);
@@ -96,7 +102,7 @@ const found = ({wanted, names, answers}: Looked): AdoptObject => {
 
 type Ground = {readonly namespace: string; readonly served: readonly KindScope[] | null};
 
-/** The addresses that this release's newest and deployed revisions list, by revision. */
+/** Returns the resource addresses in this release's latest and deployed revisions, keyed by revision. */
 const listedHere = async (look: Look, history: History, ground: Ground, signal: AbortSignal): Promise<ReadonlyMap<number, ReadonlySet<string>>> => {
 	const lists = new Map<number, ReadonlySet<string>>();
 	for (const listing of [lastRevision(history), deployedRevision(history)]) {
@@ -113,17 +119,17 @@ const listedHere = async (look: Look, history: History, ground: Ground, signal: 
 };
 
 /**
-Reads the objects that are to be adopted or let go, whose each is, and which releases list it: those of the namespaces that the objects, their marks and this release name, and for what lies in none those of every namespace that may be read.
-
-What a manifest lists and is not there yet is counted alone. The redactor learns what is in the objects before anything of them is shown.
-*/
+ * Reads the resources to adopt or disown, their owners, and the releases whose manifests include them. Searches the
+ * namespaces of the resources, their owners and this release, or all namespaces for cluster-scoped resources.
+ * Manifest resources that do not exist yet are only counted. Secrets in the resources are registered with the redactor.
+ */
 export const readAdoptObjects = async (look: Look, wanted: readonly WantedObject[], {history, mine}: {readonly history: History; readonly mine: Mine}, signal: AbortSignal): Promise<ReadObjects> => {
 	const discovery = await look.cluster?.discover(signal);
 	const served = discovery?.ok === true ? discovery.value.kinds : null;
 	const kinds: readonly NamedKind[] = served ?? usualKinds;
 	const places = wanted.map(one => one.name === null ? objectsNamed(one.text, kinds, mine.namespace) : [one.name]);
 	const all = places.flat();
-	const answers = all.length === 0 ? [] : await look.cluster?.read(all, signal) ?? all.map(() => fail('read-only', 'There is no cluster to look at.'));
+	const answers = all.length === 0 ? [] : await look.cluster?.read(all, signal) ?? all.map(() => fail('read-only', 'Reading live resources requires a cluster connection.'));
 	let next = 0;
 	const looked = wanted.map((one, index): Looked => {
 		const names = places[index]!;
@@ -138,7 +144,7 @@ export const readAdoptObjects = async (look: Look, wanted: readonly WantedObject
 	const there = objects.filter(({found: state}, index) => state !== 'none' || !wanted[index]!.isOptional);
 	const plain = new Map(there.map(object => [object, object.found === 'one' ? ownerOf(object.live, {release: mine.name, namespace: mine.namespace}) : object.owner]));
 	const namespaces = new Set([mine.namespace, ...there.flatMap(({name}) => name?.namespace ?? []), ...plain.values().flatMap(owner => owner.kind === 'other-release' ? [owner.namespace] : [])]);
-	// What lies in no namespace may be any release's
+	// A cluster-scoped resource can belong to a release in any namespace.
 	const isClusterScoped = there.some(({name, found: state}) => state === 'one' && name?.namespace === null);
 	const listers = await readListers(look, [...namespaces, ...isClusterScoped ? [null] : []], {mine, served}, signal);
 	const own = await listedHere(look, history, {namespace: mine.namespace, served}, signal);

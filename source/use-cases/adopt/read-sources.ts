@@ -13,20 +13,23 @@ import {explainLogFile} from '../explain-log.ts';
 import {doing, inside} from '../progress.ts';
 import {readDocuments} from '../read-documents.ts';
 
-/** An object that is to be looked at: as it was written, and its name where a file gave it whole. `isOptional` is one that a manifest lists, which may not be there yet. */
+/**
+ * A resource as the user specified it. `name` is set if it is fully resolved. Resources from a manifest are optional,
+ * because they may not exist yet.
+ */
 export type WantedObject = {readonly text: string; readonly name: ObjectName | null; readonly isOptional: boolean};
 
-/** What was asked for, whatever it came from, and what of a file is no matter of this. */
+/** The requested resources from all sources, with notes about anything that was skipped. */
 export type AdoptSources = {readonly wanted: readonly WantedObject[]; readonly remarks: readonly string[]};
 
-/** Where objects are named: in words, in what `helm template` printed, in a log. A dash reads standard input. */
+/** Resources can come from arguments, `helm template` output or a log. The path `-` means standard input. */
 export type SourceInput = {
 	readonly objects: readonly string[];
 	readonly manifest: string | null;
 	readonly log: string | null;
-	/** The release that adopts. */
+	/** The release that will own the resources. */
 	readonly release: string;
-	/** Where a namespaced object without a namespace is. */
+	/** The default namespace for namespaced resources. */
 	readonly namespace: string;
 };
 
@@ -41,21 +44,21 @@ async function * manifestSources({files, cluster, redactor}: Session, path: stri
 
 	const text = textOfInput(read.value);
 	if (text === null) {
-		return fail('input-unreadable', `${path} is ${hasGzipMagic(read.value) ? 'compressed' : 'binary'}, not a manifest.`, 'Give what `helm template` prints.');
+		return fail('input-unreadable', `${path} is ${hasGzipMagic(read.value) ? 'compressed' : 'binary'}, not a manifest.`, 'Pass the output of `helm template`.');
 	}
 
 	const documents = await readDocuments(text, signal);
 	const broken = documents.find(({content}) => content === 'faulty');
 	if (broken !== undefined) {
 		const [fault] = broken.faults;
-		return fail('input-unreadable', `${path === '-' ? 'Standard input' : path} is no manifest that Helm could apply: ${fault?.message ?? 'a document cannot be read'} (line ${fault?.line ?? broken.line}).`, 'Give what `helm template` prints, whole.');
+		return fail('input-unreadable', `${path === '-' ? 'Standard input' : path} is not a valid manifest: ${fault?.message ?? 'a document cannot be parsed'} (line ${fault?.line ?? broken.line}).`, 'Pass the complete output of `helm template`.');
 	}
 
 	const discovery = await cluster?.discover(signal);
 	const served = discovery?.ok === true ? discovery.value.kinds : null;
 	const objects = manifestObjects(documents, namespace, knownKinds(documents, served));
 	if (objects.length === 0) {
-		return fail('input-unreadable', `${path === '-' ? 'Standard input' : path} holds no object.`, 'Give what `helm template` prints.');
+		return fail('input-unreadable', `${path === '-' ? 'Standard input' : path} contains no resources.`, 'Pass the output of `helm template`.');
 	}
 
 	redactor.learnJson(documents.map(({value}) => value));
@@ -65,13 +68,13 @@ async function * manifestSources({files, cluster, redactor}: Session, path: stri
 	return ok({
 		wanted: own.map(({document: _, address, ...name}) => ({text: address, name, isOptional: true})),
 		remarks: [
-			...hooks.length === 0 ? [] : [`${counted(hooks.length, 'hook')} of the manifest ${hooks.length === 1 ? 'is' : 'are'} left out: no release owns hooks.`],
-			...definitions.length === 0 ? [] : [`${counted(definitions.length, 'object')} of crds/ ${definitions.length === 1 ? 'is' : 'are'} left out: no release owns those.`],
+			...hooks.length === 0 ? [] : [`Skipped ${counted(hooks.length, 'hook')} in the manifest: releases do not own hooks.`],
+			...definitions.length === 0 ? [] : [`Skipped ${counted(definitions.length, 'resource')} from crds/: releases do not own resources in that directory.`],
 		],
 	});
 }
 
-/** The release that a refusal wanted the marks of (seen on 3.22.0 and 4.3.1); null where the text does not say. */
+/** Extracts the expected release name from Helm's ownership error, if present. Verified on Helm 3.22.0 and 4.3.1. */
 const wantedRelease = (text: string): string | null => /release-name\\?" ?must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(text.replaceAll(/\s+/gv, ' '))?.groups?.['name']
 	?? /key \\?"meta\.helm\.sh\/release-name\\?": must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(text.replaceAll(/\s+/gv, ' '))?.groups?.['name']
 	?? null;
@@ -85,26 +88,24 @@ async function * logSources(session: Session, path: string, release: string, sig
 	const refusals = explained.value.findings.filter(({row, object}) => row === 'ownership-refused' && object !== null);
 	const others = refusals.map(({text}) => wantedRelease(text)).filter(name => name !== null && name !== release);
 	if (refusals.length === 0) {
-		return fail('input-unreadable', `${path === '-' ? 'The log' : path} names no object that Helm refused for want of its marks ("invalid ownership metadata").`, 'helm-triage explain says what else it tells.');
+		return fail('input-unreadable', `${path === '-' ? 'The log' : path} contains no "invalid ownership metadata" error that names a resource.`, 'Run helm-triage explain to diagnose other errors in the log.');
 	}
 
 	if (others.length > 0) {
-		return fail('usage', `The log is about release ${others[0]}, not ${release}.`, `Adopt for the release that was refused: helm-triage adopt ${others[0]} --log ${path}.`);
+		return fail('usage', `The log is about release ${others[0]}, not ${release}.`, `To adopt the resources into that release, run: helm-triage adopt ${others[0]} --log ${path}.`);
 	}
 
 	return ok({
 		wanted: refusals.map(({object}) => ({text: object!, name: null, isOptional: false})),
-		remarks: ['Helm stops at the first object that it refuses: the next try may name another one. `helm template` with --manifest finds them all at once.'],
+		remarks: ['Helm reports only the first ownership conflict, so there may be more. Pass `helm template` output to --manifest to find them all.'],
 	});
 }
 
 /**
-Gathers the objects that are to be adopted or let go. Files are read once: standard input is gone then.
-
-Problems: those of reading a file, `input-unreadable` for one that names no object, `usage` for a log that is about another release.
-
-@yields Progress.
-*/
+ * Collects the resources to adopt or disown. Each file is read only once, because standard input cannot be reread.
+ * Errors: file read errors, `input-unreadable` if a file names no resources, and `usage` if the log is about another
+ * release.
+ */
 export async function * readSources(session: Session, {objects, manifest, log, release, namespace}: SourceInput, signal: AbortSignal): Steps<AdoptSources> {
 	const fromManifest: Result<AdoptSources> = manifest === null ? ok({wanted: [], remarks: []}) : yield * inside(manifestSources(session, manifest, namespace, signal));
 	if (!fromManifest.ok) {

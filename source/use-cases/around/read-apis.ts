@@ -15,7 +15,10 @@ type Stored = {readonly revision: number; readonly kinds: readonly KindVersion[]
 
 const keyOf = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
 
-/** The kinds of every readable revision, newest first; those that the next writes start from or go to are read whole. */
+/**
+ * Lists the kinds in every readable revision, newest first. Only revisions that the next upgrade or rollback would use
+ * are fully parsed.
+ */
 const readKinds = async (look: Pick<Look, 'documents' | 'place'>, history: History, served: Discovery['kinds'], signal: AbortSignal): Promise<readonly Stored[]> => {
 	const namespace = history.release.namespace ?? look.place.namespace;
 	const whole = new Map(await Promise.all(candidatesOf(history).map(async ({revision, release}) => {
@@ -39,7 +42,7 @@ const readKinds = async (look: Pick<Look, 'documents' | 'place'>, history: Histo
 	return stored;
 };
 
-/** How many of these are live where they are served now; null where a part could not be read. */
+/** Counts the resources that exist under the replacement API version. Returns null if any could not be read. */
 const countLive = async (cluster: Cluster, objects: readonly ManifestObject[], successor: KindVersion, signal: AbortSignal): Promise<number | null> => {
 	const targets = objects.map(({namespace, name}): ObjectName => ({...successor, namespace, name}));
 	const answers = await cluster.read(targets, signal);
@@ -47,10 +50,11 @@ const countLive = async (cluster: Cluster, objects: readonly ManifestObject[], s
 };
 
 /**
-Says which kinds the readable revisions store that the API server serves no more, by fresh discovery, and what takes their place.
-
-Helm builds every object of the newest and of the target manifest in the very version that is stored (both majors), so one kind that is gone stops it. A kind of a group that does not answer is not gone. A folder without discovery has nothing to say.
-*/
+ * Finds API versions in the release history that the cluster no longer serves, and their replacements.
+ * Helm 3 and 4 build the latest and target manifests with their stored API versions, so one removed API fails the
+ * operation. An API group that does not respond is not treated as removed. Offline input without discovery data is not
+ * checked.
+ */
 export const readApis = async (look: Pick<Look, 'documents' | 'place' | 'world'>, cluster: Cluster, history: History, signal: AbortSignal): Promise<Known<StoredApis>> => {
 	const discovery = await cluster.discover(signal);
 	if (!discovery.ok) {

@@ -8,19 +8,18 @@ import {readOwnership} from './read-ownership.ts';
 import {readRights} from './read-rights.ts';
 import {readSurroundings} from './read-surroundings.ts';
 
-/** What is known around a release's objects, and who keeps it by objects of their own. */
+/** The cluster state that affects a release, including any controllers that manage it. */
 export type AroundFacts = Pick<Facts, 'ownership' | 'apis' | 'rights' | 'surroundings'> & {readonly makers: readonly Owner[]};
 
-/** Where nobody looked. */
 export const nothingAround: AroundFacts = {
 	ownership: notAsked, apis: notAsked, rights: notAsked, surroundings: notAsked, makers: [],
 };
 
 /**
-Reads whose the objects are, which APIs are gone, what the person may do and what stands around the release, all at the same time and beside the comparison with live objects, with which they share what is read.
-
-Objects that a log names are looked at as well. Nothing here stops a verdict: each part is known, or not and why. Without a cluster nobody was asked.
-*/
+ * Reads resource ownership, removed APIs, permissions and cluster context concurrently, sharing cached reads with drift
+ * detection. Includes resources named in the log.
+ * A failed read does not fail the diagnosis: that fact is marked unknown, with the reason.
+ */
 export const readAround = async (look: Look, {history}: Pick<LoadedHistory, 'history'>, signal: AbortSignal, log: LogFacts | null = null): Promise<AroundFacts> => {
 	const {cluster} = look;
 	if (cluster === null) {

@@ -5,7 +5,6 @@ import type {JsonValue} from '../../core/record/types.ts';
 import type {Owner} from '../../core/ownership/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 
-/** Objects of one kind that are read at most. */
 const most = 1000;
 
 const placeOf = (object: JsonValue): string => {
@@ -14,10 +13,11 @@ const placeOf = (object: JsonValue): string => {
 };
 
 /**
-Looks for the objects by which a controller keeps a release: a HelmRelease of Flux, a HelmChart of k3s, a Release of Crossplane. Some of these leave no mark on records or objects.
-
-One list for each such kind that is served, so none in most clusters; across the cluster, else in the release's own namespace where that is all that may be read. What may not be read at all is no owner: the marks on records and objects stand.
-*/
+ * Finds the Flux HelmRelease, k3s HelmChart or Crossplane Release that manages a release. Some of these controllers
+ * leave no labels or annotations.
+ * Each served kind is listed cluster-wide, falling back to the release's namespace. If it cannot be listed, detection
+ * relies on labels and annotations alone.
+ */
 export const readMakers = async (cluster: Cluster, release: {readonly name: string; readonly namespace: string}, signal: AbortSignal): Promise<readonly Owner[]> => {
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : [];
@@ -32,7 +32,7 @@ export const readMakers = async (cluster: Cluster, release: {readonly name: stri
 		}, signal);
 		const everywhere = await list(null);
 		const listed = everywhere.ok || !known.namespaced ? everywhere : await list(release.namespace);
-		return listed.ok ? listed.value.filter(object => keeps(kind, object, release)).map(object => ({tool, mark: `${kind} ${placeOf(object)} keeps this release`, where: 'live objects'})) : [];
+		return listed.ok ? listed.value.filter(object => keeps(kind, object, release)).map(object => ({tool, mark: `${kind} ${placeOf(object)} manages this release`, where: 'live resources'})) : [];
 	}));
 	return found.flat();
 };

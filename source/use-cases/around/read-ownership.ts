@@ -17,10 +17,9 @@ import type {Look} from '../look-once.ts';
 import {newestOf} from './newest-of.ts';
 import {candidatesOf} from './revisions.ts';
 
-/** Objects that a log names and that are looked at, at most. */
 const mostNamed = 10;
 
-/** Other releases whose newest record is read at most; of more nobody says whether they still list an object. */
+/** For releases beyond this limit, it stays unknown whether their manifest still includes a resource. */
 const mostReleases = 5;
 
 const ownerIn = (answer: Result<LiveAnswer> | undefined, kind: string, mine: ReleaseName): ObjectOwner => {
@@ -47,13 +46,13 @@ type Named = {readonly address: string; readonly name: ObjectName};
 
 type Mine = ReleaseName & {readonly newest: number | null};
 
-/** What the live object says of itself. */
+/** Extracts the owner, keep policy and deletion state of a live resource. */
 const liveOf = (answer: Result<LiveAnswer> | undefined, kind: string, mine: ReleaseName): {readonly owner: ObjectOwner; readonly kept: boolean | null; readonly leaving: Leaving | null} => {
 	const live = answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
 	return {owner: ownerIn(answer, kind, mine), kept: live === null ? null : isKeptLive(live), leaving: leavingOf(live)};
 };
 
-/** An object that only a text names, whose address stays as the text has it: no revision lists it. */
+/** For a resource that appears only in a log. Its address is kept as the log spells it. */
 const namedOf = ({address, name}: Named, answer: Result<LiveAnswer> | undefined, mine: Mine): OwnedObject => {
 	const {owner, kept, leaving} = liveOf(answer, name.kind, mine);
 	return {
@@ -64,7 +63,7 @@ const namedOf = ({address, name}: Named, answer: Result<LiveAnswer> | undefined,
 const ownedOf = ({object, revisions}: ListedObject, answer: Result<LiveAnswer> | undefined, mine: Mine): OwnedObject => {
 	const {address, apiVersion, kind, namespace, name, document} = object;
 	const {owner, kept, leaving} = liveOf(answer, kind, mine);
-	// What the chart itself hangs on another object was not taken away by it.
+	// An ownerReference set by the chart itself does not mean that a controller took over the resource.
 	const isCharted = owner.kind === 'controller' && owner.reference && JSON.stringify(document.value).includes('"ownerReferences"');
 	return {
 		address,
@@ -81,7 +80,7 @@ const ownedOf = ({object, revisions}: ListedObject, answer: Result<LiveAnswer> |
 
 const releaseKey = ({namespace, name}: {readonly namespace: string; readonly name: string}): string => `${namespace}/${name}`;
 
-/** Says of the objects of other releases whether these still list them. */
+/** For resources owned by another release, checks whether that release's manifest still includes them. */
 const askOthers = async (look: Look, owned: readonly OwnedObject[], served: Ground['served'], signal: AbortSignal): Promise<readonly OwnedObject[]> => {
 	const others = new Map(owned.flatMap(({owner}) => owner.kind === 'other-release' ? [[releaseKey(owner), owner] as const] : []));
 	const asked = others.values().take(mostReleases).toArray();
@@ -94,14 +93,15 @@ const askOthers = async (look: Look, owned: readonly OwnedObject[], served: Grou
 	return owned.map(object => object.owner.kind === 'other-release' ? {...object, owner: {...object.owner, lists: answers.get(releaseKey(object.owner))?.(object.address) ?? 'unknown'}} : object);
 };
 
-/** What whose objects are is asked for: those that the records list, and those that a log names, by their addresses there. */
+/** `named` holds the addresses of resources mentioned in a log. */
 type Asked = Pick<Facts, 'history' | 'apis'> & {readonly named: readonly string[]};
 
 /**
-Says of each object that the newest revision, the deployed one or the target of a rollback stores whose the live one is: this release's, another's and whether that one still lists it, a controller's, nobody's.
-
-It reads nothing that comparing with live objects does not read too, but for the objects that only an older revision lists and the newest record of another release whose marks were found. In a folder that holds none of the objects nobody was asked.
-*/
+ * Determines who owns each live resource of the latest revision, the deployed revision and the rollback target: this
+ * release, another release, a controller or nobody.
+ * Most reads are shared with drift detection. The extra ones are resources found only in older revisions and the latest
+ * records of other owning releases. Offline input without these resources is not checked.
+ */
 export const readOwnership = async (look: Look, cluster: Cluster, {history, apis, named}: Asked, signal: AbortSignal): Promise<Known<readonly OwnedObject[]>> => {
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : null;

@@ -14,17 +14,20 @@ import {inParallel} from '../in-parallel.ts';
 import type {Look} from '../look-once.ts';
 import {drained} from '../progress.ts';
 
-/** Lists at the same time, kinds in all, objects of each: a search for what is left must end on a cluster with a thousand definitions too. */
+/** These limits keep the search bounded on clusters with a thousand CRDs. */
 const atOnce = 8;
 const mostKinds = 200;
 const mostObjects = 500;
 
-/** Kinds that no chart makes, or that have no objects to list. */
+/** Kinds that charts do not normally create or that cannot be listed. */
 const isNeverCharted = ({apiVersion, kind}: KindName): boolean => ['Event', 'Lease', 'Node', 'Binding', 'ComponentStatus', 'ControllerRevision', 'Endpoints', 'EndpointSlice', 'ReplicaSet', 'Pod'].includes(kind)
 	|| kind.endsWith('Review')
 	|| ['metrics.k8s.io', 'authentication.k8s.io', 'authorization.k8s.io', 'events.k8s.io', 'apidiscovery.k8s.io', 'resource.k8s.io'].includes(groupOf(apiVersion));
 
-/** One entry a group and kind, the kinds that charts make most first; without discovery these alone. */
+/**
+ * Returns one version of each kind, starting with those most common in charts. Without discovery data, returns only the
+ * common kinds.
+ */
 const searched = (served: readonly ServedKind[] | null): readonly KindName[] => {
 	const isServed = ({apiVersion, kind}: KindName): boolean => served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
 	const all = [...usualKinds.filter(kind => isServed(kind)), ...(served ?? []).filter(kind => !isNeverCharted(kind))];
@@ -40,10 +43,10 @@ const searched = (served: readonly ServedKind[] | null): readonly KindName[] => 
 type Place = {readonly name: string; readonly namespace: string};
 
 /**
-Looks for live objects that carry the marks of a release of which no record is left: every kind that is served and that charts make, by Helm's label.
-
-Cluster-scoped kinds are searched across the cluster. What may not be listed is left out, unless nothing is found; then it is not known whether something is left. In a folder it is its own objects.
-*/
+ * Finds live resources that have the ownership metadata of a release with no remaining records, by listing served kinds
+ * with Helm's managed-by label. Includes cluster-scoped kinds.
+ * Forbidden kinds are skipped, but if nothing else is found, the result is unknown.
+ */
 export const readRemains = async (look: Look, cluster: Cluster, {name, namespace}: Place, signal: AbortSignal): Promise<Known<readonly MarkedObject[]>> => {
 	const discovery = await cluster.discover(signal);
 	if (!discovery.ok && look.world !== 'folder') {

@@ -7,10 +7,9 @@ import type {Look} from '../look-once.ts';
 import {newestObjects} from './revisions.ts';
 
 /**
-Asks what the person may do, of what judging this release and rolling it back take.
-
-One request in most clusters: the rules of the namespace. Nothing is stored by asking. A folder knows no persons.
-*/
+ * Checks the RBAC permissions needed to diagnose and roll back this release. On most clusters this takes one
+ * SelfSubjectRulesReview. Offline input is not checked.
+ */
 export const readRights = async (look: Look, cluster: Cluster, history: History, signal: AbortSignal): Promise<Known<readonly Right[]>> => {
 	if (look.world === 'folder') {
 		return notAsked;

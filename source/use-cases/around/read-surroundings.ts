@@ -11,10 +11,9 @@ import type {Cluster, Discovery, ListQuery} from '../../ports/cluster.ts';
 import type {Look} from '../look-once.ts';
 import {newestObjects} from './revisions.ts';
 
-/** Objects of one list that are read at most: nobody has more quotas or webhooks than this that matter. */
 const most = 500;
 
-/** Services behind webhooks that are looked at; of more nobody says whether they answer. */
+/** Webhook Services beyond this limit are not checked. */
 const mostServices = 10;
 
 const listOf = (apiVersion: string, kind: string, namespace: string | null, labelSelector: string | null = null): ListQuery => ({
@@ -46,7 +45,7 @@ const readNamespace = async (cluster: Cluster, name: string, signal: AbortSignal
 	}
 };
 
-/** The kinds that a write of the newest revision touches, with the labels of their objects. */
+/** Lists the kinds in the latest revision with their resources' labels, for matching against webhook rules. */
 const writtenKinds = async (look: Look, history: History, discovery: Discovery, signal: AbortSignal): Promise<readonly WrittenKind[]> => {
 	const objects = await newestObjects(look, history, discovery.kinds, signal);
 	return Object.values(Object.groupBy(objects, ({apiVersion, kind}) => `${apiVersion} ${kind}`)).flatMap(group => {
@@ -56,7 +55,7 @@ const writtenKinds = async (look: Look, history: History, discovery: Discovery, 
 	});
 };
 
-/** Why nobody answers for a webhook; null where somebody does, or where it cannot be told. */
+/** Returns why a webhook's Service is unavailable, or null if it is available or its state is unknown. */
 const silence = async (look: Look, cluster: Cluster, {service: {namespace, name}}: AskedWebhook, signal: AbortSignal): Promise<Result<SilentWebhook['why'] | null>> => {
 	const [service] = await cluster.read([{apiVersion: 'v1', kind: 'Service', namespace, name}], signal);
 	if (service?.ok !== true) {
@@ -68,7 +67,7 @@ const silence = async (look: Look, cluster: Cluster, {service: {namespace, name}
 	}
 
 	const slices = await cluster.list(listOf('discovery.k8s.io/v1', 'EndpointSlice', namespace, `kubernetes.io/service-name=${name}`), signal);
-	// A folder may have been saved without its slices.
+	// Offline input may have been saved without EndpointSlices.
 	return slices.ok ? {ok: true, value: slices.value.some(slice => hasReadyEndpoint(slice)) || (look.world === 'folder' && slices.value.length === 0) ? null : 'no-endpoints'} : slices;
 };
 
@@ -95,13 +94,14 @@ const readWebhooks = async ({look, cluster, kinds, labels}: Writes, signal: Abor
 };
 
 /**
-Reads what stands around a release and can refuse its writes: the state of its namespace, quotas without room, and webhooks that must answer for its kinds and have nobody behind them.
-
-Four requests, and two for each service behind such a webhook. Each part is known or not by itself, with the right that was missing.
-*/
+ * Reads cluster state that can reject a release's writes: the namespace's status, exhausted quotas, and required
+ * admission webhooks without endpoints.
+ * Takes four requests, plus two per webhook Service. Each part can be unknown on its own and then names the missing
+ * permission.
+ */
 export const readSurroundings = async (look: Look, cluster: Cluster, history: History, signal: AbortSignal): Promise<Known<Surroundings>> => {
 	const namespace = history.release.namespace ?? look.place.namespace;
-	// First, so that what is read afterwards finds its kinds in it.
+	// Run discovery first, so that later reads can use it to resolve kinds.
 	const discovery = await cluster.discover(signal);
 	const around = readNamespace(cluster, namespace, signal);
 	const quotas = cluster.list(listOf('v1', 'ResourceQuota', namespace), signal);
