@@ -9,7 +9,7 @@ import type {ServedKind} from '../../ports/cluster.ts';
 import {readStored} from '../drift/read-stored.ts';
 import type {Look} from '../look.ts';
 
-/** A revision that the next writes start from or go to. */
+/** A revision that the next upgrade or rollback would start from or restore. */
 export type Candidate = {readonly revision: number; readonly release: Release};
 
 const candidateOf = (found: Revision | null): readonly Candidate[] => {
@@ -18,14 +18,17 @@ const candidateOf = (found: Revision | null): readonly Candidate[] => {
 	return revision === null || release === null ? [] : [{revision, release}];
 };
 
-/** The newest revision, the deployed one and the targets of a rollback, each once, as far as they were read: the target by the records, and that by what the API server still serves (`apis`), where this was asked. */
+/**
+ * Lists the latest revision, the deployed revision and the recommended rollback target, omitting duplicates and
+ * undecoded records. With `apis`, also includes the target recommended once removed APIs are taken into account.
+ */
 export const candidatesOf = (history: History, apis: Facts['apis'] = notAsked): readonly Candidate[] => {
 	const targets = [recommendRevision(history).revision, recommendRevision(history, apis).revision].map(target => target === null ? null : revisionByNumber(history, target));
 	const found = [lastRevision(history), deployedRevision(history), ...targets].flatMap(revision => candidateOf(revision));
 	return new Map(found.map(candidate => [candidate.revision, candidate])).values().toArray();
 };
 
-/** The objects that the next write starts from: those of the newest of these revisions; none where none was read. */
+/** Returns the manifest resources of the latest candidate revision, or an empty list if none was decoded. */
 export const newestObjects = async (look: Pick<Look, 'documents' | 'place'>, history: History, served: readonly ServedKind[], signal: AbortSignal): Promise<readonly ManifestObject[]> => {
 	const [newest] = candidatesOf(history);
 	if (newest === undefined) {

@@ -2,10 +2,10 @@ import type {Session} from '../../ports/session.ts';
 import {drained} from '../progress.ts';
 
 /**
-Whether a folder shows that a namespace has no more records than are in it: it holds records of the namespace, or other objects of the kind that records are kept in.
-
-Without either nobody saved them (`kubectl get all` leaves Secrets and ConfigMaps out), and that there are none is not known. A cluster always shows it.
-*/
+ * Returns whether a missing release record can be trusted not to exist. This is always true for a cluster.
+ * A dump must contain release records or other Secrets (ConfigMaps for that driver) from the namespace. Otherwise they
+ * may never have been exported, because `kubectl get all` omits both kinds.
+ */
 export const showsRecords = async ({world, cluster, store, driver}: Pick<Session, 'world' | 'cluster' | 'store' | 'driver'>, namespace: string, signal: AbortSignal): Promise<boolean> => {
 	if (world !== 'folder') {
 		return true;

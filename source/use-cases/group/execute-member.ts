@@ -5,16 +5,15 @@ import type {Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Step} from '../../ports/step.ts';
 
-/** How one release of a group ended, with the last that was known of it, which a Problem does not hold. */
+/** `last` is the latest partial outcome, kept because an error result does not include one. */
 export type MemberEnd = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
 
 /**
-Runs the plan of one release as if it were alone: held to what was shown, with its own backup, journal and check.
-
-Aborting `stop` ends it where that leaves nothing half done: before the records are saved, and while they are watched afterwards. Anything in between is let come to its end.
-
-@yields Progress, and the outcome so far.
-*/
+ * Runs one release's plan with its own verification, backup and journal entries.
+ * `stopSignal` takes effect only before the backup or during the final watch, so that it never leaves a release half
+ * changed.
+ * @yields Progress and partial outcomes.
+ */
 export async function * executeMember(session: Session, action: GroupAction, {plan}: GroupMember, stop: AbortSignal): AsyncGenerator<Step<HelmOutcome>, MemberEnd, void> {
 	const interruption = new AbortController();
 	let last: HelmOutcome | null = null;

@@ -4,16 +4,14 @@ import type {Session} from '../../ports/session.ts';
 import {loadHistory} from '../load-history.ts';
 import {inside, type Progress} from '../progress.ts';
 
-/** A release as somebody named it for a group. */
 export type GroupRequest = {
-	/** Null looks where a name without a namespace is looked for. */
+	/** Null means the current namespace. */
 	readonly namespace: string | null;
 	readonly name: string;
-	/** The revision that it is to go to; null takes the recommended one, and means nothing to an uninstall. */
+	/** The rollback target, or null for the recommended revision. Ignored by uninstall. */
 	readonly to: number | null;
 };
 
-/** A release of a group, found or not. */
 export type Located = {
 	/** `NAMESPACE/NAME`. */
 	readonly release: string;
@@ -22,19 +20,17 @@ export type Located = {
 	readonly name: string;
 	readonly to: number | null;
 	readonly named: boolean;
-	/** Null where there is no record of it. */
+	/** Null if the release has no records. */
 	readonly history: History | null;
-	/** What looking for it said where it was not found. */
+	/** The lookup error, if the release was not found. */
 	readonly missing: Extract<Result<never>, {readonly ok: false}> | null;
 };
 
 /**
-Finds the releases of a group and reads their histories. One that is not there is no problem yet: it may have been uninstalled by an earlier run.
-
-Problems: `usage` for one that is named twice, and those of reading.
-
-@yields Progress.
-*/
+ * Loads the history of each release in a group. A missing release is not an error yet, because an earlier run may have
+ * uninstalled it.
+ * Errors: `usage` for a duplicate release, and read errors.
+ */
 export async function * locateAll(session: Session, requests: readonly GroupRequest[], named: boolean, signal: AbortSignal): AsyncGenerator<Progress, Result<readonly Located[]>, void> {
 	const found: Located[] = [];
 	for (const request of requests) {
@@ -57,7 +53,7 @@ export async function * locateAll(session: Session, requests: readonly GroupRequ
 			missing: loaded.ok ? null : loaded,
 		};
 		if (found.some(({release}) => release === one.release)) {
-			return fail('usage', `${one.release} is named twice.`, 'Name each release once.');
+			return fail('usage', `Release ${one.release} is specified more than once.`, 'Remove the duplicate argument.');
 		}
 
 		found.push(one);

@@ -9,10 +9,9 @@ import type {Session} from '../../ports/session.ts';
 import {inside, type Progress} from '../progress.ts';
 import type {Located} from './locate.ts';
 
-/** How each release of a group is rehearsed. */
 export type MemberInput = {
 	readonly request: ActionRequest;
-	/** Codes of stops that the person has read and accepts, of this release. */
+	/** Blocker codes that the user acknowledged for this release. */
 	readonly acknowledge: readonly string[];
 	/** All releases of the group. */
 	readonly alongside: readonly string[];
@@ -37,16 +36,12 @@ const unplanned = (message: string): StopReason => ({
 	acknowledged: false,
 });
 
-/** Names the release in what is being done, since several take turns. */
 const named = (release: string, progress: Progress): Progress => ({...progress, what: `${release}: ${progress.what}`});
 
 /**
-Rehearses one release of a group, or says why nothing is left to do to it.
-
-A release that no revision can be recommended for is no problem of the group: it is told with the reasons of the others. Problems: those of rehearsing it.
-
-@yields Progress.
-*/
+ * Plans one release of a group, or returns the reason to skip it. A release with no recommended revision gets a blocker
+ * rather than an error, so that it is reported together with the other releases.
+ */
 export async function * rehearseMember(session: Session, located: Located, input: MemberInput, signal: AbortSignal): AsyncGenerator<Progress, Result<Rehearsed>, void> {
 	const {release, history, missing, namespace, name} = located;
 	const {request, acknowledge, alongside} = input;

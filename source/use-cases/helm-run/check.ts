@@ -4,16 +4,12 @@ import type {Session} from '../../ports/session.ts';
 import {loadHistoryOrNone} from '../load-history.ts';
 import type {HelmAct, Moves} from './moves.ts';
 
-/**
-Reads the records again, whatever became of Helm, and says whose they are now.
-
-@yields Progress, and the outcome so far.
-*/
+/** Reloads the history after Helm exits, even on failure, and separates Helm's revision from concurrent writes. */
 export async function * check<P extends Plan>(session: Session, {judge, look}: HelmAct<P>, ran: HelmOutcome<P>, waiting: AbortSignal): Moves<P, HelmOutcome<P>> {
 	const outcome: HelmOutcome<P> = {...ran, phase: 'check'};
 	yield {kind: 'partial', value: outcome};
 	const {plan, before} = outcome;
-	// Not the caller's signal: an interruption that leaves a lock must not hide the lock.
+	// Ignore the caller's signal: if the interruption left the release pending, the user needs to see that.
 	const {signal} = new AbortController();
 	const loaded = yield * loadHistoryOrNone(session, before.release, signal);
 	if (!loaded.ok) {

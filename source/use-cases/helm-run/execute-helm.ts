@@ -14,26 +14,25 @@ import type {HelmAct, Runnable} from './moves.ts';
 import {prepare} from './prepare.ts';
 import {run} from './run.ts';
 
-/** The command line as the journal has it: names and flags alone, no token among them. */
+/** The result is safe to journal because Helm's arguments never contain tokens. */
 const commandOf = ({steps}: Plan): string | null => {
 	const command = steps.find(({id}) => id === 'run')?.command ?? null;
 	return command === null ? null : quoteCommand(command);
 };
 
-/** Whether this session may run this plan. */
 const runnable = ({helm, world, readOnly}: Session, {verdict, reasons, unavailable, steps}: Plan): Result<Runnable> => {
 	if (readOnly || world === 'folder' || unavailable !== null) {
-		return fail('read-only', unavailable?.message ?? 'This session is read-only: the plan is shown and not run.', 'Start without --read-only and --from to run it.');
+		return fail('read-only', unavailable?.message ?? 'Cannot apply the plan in read-only mode.', 'Run again without --read-only and --from to apply the plan.');
 	}
 
 	if (verdict === 'stop') {
 		const open = standingReasons({reasons});
-		return fail('plan-stopped', `The rehearsal says stop: ${open.map(({code}) => code).join(', ')}.`, open.every(({acknowledge}) => acknowledge !== null) ? `Acknowledge what you accept: ${open.map(({acknowledge}) => `--acknowledge ${acknowledge!}`).join(' ')}` : null);
+		return fail('plan-stopped', `The plan is blocked: ${open.map(({code}) => code).join(', ')}.`, open.every(({acknowledge}) => acknowledge !== null) ? `To accept the risks and continue, add: ${open.map(({acknowledge}) => `--acknowledge ${acknowledge!}`).join(' ')}` : null);
 	}
 
 	const command = steps.find(({id}) => id === 'run')?.command ?? null;
 	return helm === null || command === null
-		? fail('helm-missing', 'There is no Helm to run this plan with.')
+		? fail('helm-missing', 'Cannot apply the plan: no Helm binary was found.')
 		: ok({helm, arguments_: command.slice(1)});
 };
 
@@ -44,14 +43,14 @@ const problemOf = <P extends Plan>(outcome: HelmOutcome<P>, {badEnd, afterBadEnd
 });
 
 /**
-Runs a plan of which Helm does the work: holds it to cluster and records, saves every record, reads the records once more, runs Helm, checks the result, and after an action on a lock watches the records for a minute.
-
-Partial values show where it stands; the last one before a Problem holds history before and after. Aborting the signal ends it before Helm has started with nothing done, interrupts Helm while it runs (which leaves the release half done), and skips the watch after it.
-
-Problems: `moved` (nothing was run), `read-only`, `plan-stopped`, `helm-missing`, `state-unwritable`, `interrupted`, `action-failed`, and those of reading.
-
-@yields Progress, and the outcome so far.
-*/
+ * Applies a plan by running Helm. Verifies that the plan is current, backs up the release records, verifies again, runs
+ * Helm and checks the result. After clearing a lock, watches the records for a minute.
+ * Aborting cancels the plan before Helm starts, interrupts a running Helm (leaving the release partially changed), or
+ * skips the watch.
+ * Errors: `moved` (nothing was run), `read-only`, `plan-stopped`, `helm-missing`, `state-unwritable`, `interrupted`,
+ * `action-failed` and read errors.
+ * @yields Progress and partial outcomes. The last one before an error has the history before and after the run.
+ */
 export async function * executeHelm<P extends Plan>(session: Session, act: HelmAct<P>, signal: AbortSignal): Steps<HelmOutcome<P>> {
 	const {plan, judge} = act;
 	const able = runnable(session, plan);
@@ -82,7 +81,7 @@ export async function * executeHelm<P extends Plan>(session: Session, act: HelmA
 	const interrupted = signal.aborted;
 	const checked = yield * check(session, act, ran.value, signal);
 	const good = exitCode === 0 && judge.hasSucceeded(checked);
-	await writeJournal(session, plan, {step: 'check', result: good ? 'done' : 'failed', reason: checked.after === null ? 'the records could not be read' : `the newest is ${checked.after.believed.last ?? 'none'}`});
+	await writeJournal(session, plan, {step: 'check', result: good ? 'done' : 'failed', reason: checked.after === null ? 'the release records could not be read' : `latest revision: ${checked.after.believed.last ?? 'none'}`});
 	if (!good) {
 		const facts = judge.badEnd(checked).split('\n');
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};

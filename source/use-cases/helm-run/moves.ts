@@ -5,19 +5,24 @@ import type {HelmRunner} from '../../ports/helm-runner.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Step, Steps} from '../../ports/step.ts';
 
-/** A part of a run: steps on the way, and what it comes to. */
+/** One phase of a Helm run. Yields progress and partial outcomes, and returns `T`. */
 export type Moves<P extends Plan, T> = AsyncGenerator<Step<HelmOutcome<P>>, T, void>;
 
-/** A Helm and what to run it with. */
 export type Runnable = {readonly helm: HelmRunner; readonly arguments_: readonly string[]};
 
-/** A plan that runs Helm, as it was shown and confirmed: how to make it anew, how it is judged, and what else is looked at when Helm has ended. */
+/** A confirmed plan that runs Helm, with functions to rebuild it and to evaluate the result. */
 export type HelmAct<P extends Plan> = {
 	readonly plan: P;
 	readonly again: (signal: AbortSignal) => Steps<Plan>;
 	readonly judge: HelmJudge<P>;
-	/** Milliseconds between two looks for Helm's first write: short where Helm is done, and its records gone, within the second. */
+	/**
+	 * Interval for polling for Helm's first write, in milliseconds. It must be short for an uninstall, which can delete
+	 * the records within a second.
+	 */
 	readonly glance: number;
-	/** Looks at more than the records once Helm has ended; null where the records say it all. The signal ends a wait, and no reading: what is left must be told. */
+	/**
+	 * An optional check of live resources after Helm exits. The signal cancels waiting but not reading, so that
+	 * remaining resources are always reported.
+	 */
 	readonly look: ((session: Session, checked: HelmOutcome<P>, signal: AbortSignal) => Moves<P, HelmOutcome<P>>) | null;
 };

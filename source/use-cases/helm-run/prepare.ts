@@ -15,12 +15,9 @@ import {seeBefore} from '../report/see-before.ts';
 import type {HelmAct, Moves} from './moves.ts';
 
 /**
-Holds a plan to cluster and records, writes down what was decided, and saves every record.
-
-Problems: `moved`, `state-unwritable`, and those of reading.
-
-@yields Progress, and the outcome so far.
-*/
+ * Verifies that the plan is current, records it in the journal and backs up the release records.
+ * Errors: `moved`, `state-unwritable` and read errors.
+ */
 export async function * prepare<P extends Plan>(session: Session, act: HelmAct<P>, signal: AbortSignal): Moves<P, Result<HelmOutcome<P>>> {
 	const {plan} = act;
 	const seen = yield * seeBefore(session, plan, signal);

@@ -3,10 +3,10 @@ import {recordResource} from '../../core/object/record-resource.ts';
 import type {DeniedRight, RollbackFacts} from '../../core/plan/facts.ts';
 import type {Cluster, RightQuestion, ServedKind} from '../../ports/cluster.ts';
 
-/** An object that Helm creates or deletes, or that a hook creates. */
+/** A manifest or hook resource that Helm will create or delete. */
 export type Touched = {readonly address: string; readonly apiVersion: string; readonly kind: string; readonly verb: 'create' | 'delete'};
 
-/** What a run of Helm does to objects, and to the records of its release, which are all in one namespace. */
+/** The operations that Helm will perform on resources and on the release records in `namespace`. */
 type Run = {
 	readonly objects: readonly Touched[];
 	readonly records: ReadonlyArray<DeniedRight['verb']>;
@@ -43,7 +43,10 @@ const onRecords = ({records, driver, namespace}: Run): readonly Question[] => re
 	},
 }));
 
-/** The rights that a run of Helm takes and that the server says the person lacks. Where it does not say, nothing is denied. Each right is asked once. */
+/**
+ * Returns the RBAC permissions that Helm needs and the user lacks. Each is checked once. A failed access review does
+ * not count as a denial.
+ */
 export const readDenied = async (cluster: Cluster, run: Run, served: RollbackFacts['served'], signal: AbortSignal): Promise<readonly DeniedRight[]> => {
 	const kinds = served.known ? served.value.kinds as readonly ServedKind[] : [];
 	const questions = [...onRecords(run), ...run.objects.flatMap(object => onObject(object, kinds))];

@@ -1,22 +1,21 @@
 import type {Result} from '../../core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../ports/helm-runner.ts';
 
-/** What happens while Helm runs: a line that it printed, or time that passed. */
+/** A line of Helm output or a timer tick. */
 export type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind: 'tick'};
 
 type Ticking = {
 	readonly helm: HelmRunner;
 	readonly arguments_: readonly string[];
-	/** Resolves after a while; called again after each tick, until `isOver`. */
+	/** Resolves when the next tick is due. Called repeatedly until `isOver` returns true. */
 	readonly wait: () => Promise<void>;
 	readonly isOver: () => boolean;
 };
 
 /**
-Runs Helm and gives its lines and ticks between them as they come, so that the records can be looked at while Helm says nothing.
-
-@yields Lines and ticks.
-*/
+ * Runs Helm and interleaves its output with timer ticks, so that the caller can poll the release records while Helm is
+ * silent.
+ */
 export async function * runHelm({helm, arguments_, wait, isOver}: Ticking, signal: AbortSignal): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
 	const run = helm.run(arguments_, signal);
 	let next = run.next();
@@ -48,7 +47,7 @@ export async function * runHelm({helm, arguments_, wait, isOver}: Ticking, signa
 		}
 	} finally {
 		if (!ended) {
-			// Whoever stops listening leaves Helm running; its generator ends when it prints again.
+			// Helm keeps running if the consumer stops early. Its generator closes on the next line of output.
 			void run.return(undefined as never);
 		}
 	}

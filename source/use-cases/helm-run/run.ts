@@ -7,19 +7,15 @@ import {seeRecords} from '../acting/verify.ts';
 import type {HelmAct, Moves, Runnable} from './moves.ts';
 import {runHelm} from './run-helm.ts';
 
-/** Lines of Helm's output that are kept for a screen. */
 const mostLines = 200;
 
-/** A Helm, what to run it with, and the signal that interrupts it. */
 type Running = Runnable & {readonly signal: AbortSignal};
 
 /**
-Runs Helm, follows its output, and looks at the records until Helm's first write was seen: what else was written by then is somebody else's.
-
-Aborting the signal interrupts Helm.
-
-@yields The outcome so far, at each line.
-*/
+ * Runs Helm and polls the release records until its first write appears. Any other change up to that point is a
+ * concurrent write. Aborting interrupts Helm.
+ * @yields The partial outcome after each line of output.
+ */
 export async function * run<P extends Plan>(session: Session, {judge, glance}: HelmAct<P>, start: HelmOutcome<P>, {helm, arguments_, signal}: Running): Moves<P, Result<HelmOutcome<P>>> {
 	let outcome: HelmOutcome<P> = {...start, phase: 'run'};
 	yield {kind: 'partial', value: outcome};

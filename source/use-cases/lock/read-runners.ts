@@ -15,15 +15,14 @@ import type {Steps} from '../../ports/step.ts';
 import {inParallel} from '../in-parallel.ts';
 import type {Look} from '../look-once.ts';
 
-/** Lists under way at the same time. */
 const atOnce = 6;
 
-/** Pods of a namespace of runners that are looked at: one among more than these is not found, and that is said. */
+/** Pods beyond this limit are reported as not checked. */
 const mostPods = 500;
 
 type Listed = {readonly namespace: string; readonly result: Result<readonly JsonValue[]>};
 
-/** Lists the pods of a namespace. The release's own are listed whole, as judging its objects lists them: the two share one reading. */
+/** The release's own namespace is listed without a limit, so that the health check can share the cached response. */
 const listPods = async (cluster: Cluster, {namespace, isOwn}: {readonly namespace: string; readonly isOwn: boolean}, signal: AbortSignal): Promise<Listed> => ({
 	namespace,
 	result: await cluster.list({
@@ -39,7 +38,7 @@ const listPods = async (cluster: Cluster, {namespace, isOwn}: {readonly namespac
 const problemsOf = (listed: readonly Listed[], fits: (problem: Problem) => boolean): readonly string[] => listed
 	.flatMap(({namespace, result}) => !result.ok && fits(result.problem) ? [namespace] : []);
 
-const places = (namespaces: readonly string[]): string => namespaces.length === 1 ? `namespace ${namespaces[0]!}` : `${counted(namespaces.length, 'namespace')} where clients of Helm run`;
+const places = (namespaces: readonly string[]): string => namespaces.length === 1 ? `namespace ${namespaces[0]!}` : `${counted(namespaces.length, 'namespace')} where Helm clients commonly run`;
 
 const runnersOf = (listed: readonly Listed[], sought: SoughtClient): Known<Runners> => {
 	const read = listed.flatMap(({namespace, result}) => result.ok ? [{namespace, pods: result.value}] : []);
@@ -54,20 +53,18 @@ const runnersOf = (listed: readonly Listed[], sought: SoughtClient): Known<Runne
 		found: read.flatMap(({pods}) => findRunners(pods, sought)),
 		looked: read.map(({namespace}) => namespace),
 		unread: [
-			...(refused.length === 0 ? [] : [{what: `pods that could run the client, in ${places(refused)}`, verb: 'list pods'}]),
-			...(silent.length === 0 ? [] : [{what: `pods that could run the client, in ${places(silent)}: the server did not answer`, verb: null}]),
-			...(crowded.length === 0 ? [] : [{what: `pods beyond the first ${mostPods} of ${places(crowded)}`, verb: null}]),
+			...(refused.length === 0 ? [] : [{what: `possible Helm client pods in ${places(refused)}`, verb: 'list pods'}]),
+			...(silent.length === 0 ? [] : [{what: `possible Helm client pods in ${places(silent)}: the API server did not respond`, verb: null}]),
+			...(crowded.length === 0 ? [] : [{what: `pods beyond the first ${mostPods} in ${places(crowded)}`, verb: null}]),
 		],
 	});
 };
 
 /**
-Looks for pods that may run the client of a lock, or did: in the release's namespace and in those where runners usually are. Nothing is asked where the last record is no lock.
-
-A namespace that does not exist has no pods. What may not be listed is named with the verb.
-
-@yields Progress, with the number of namespaces.
-*/
+ * Searches the release's namespace and common runner namespaces for pods that may have run the Helm client holding the
+ * lock. Skipped unless the latest revision is pending.
+ * A missing namespace counts as empty. A denied list is reported with the required permission.
+ */
 export async function * readRunners({cluster, place}: Pick<Look, 'cluster' | 'place'>, history: History, signal: AbortSignal): Steps<Known<Runners>> {
 	const last = lastRevision(history);
 	if (cluster === null || last === null || !isPending(last.status)) {
@@ -81,7 +78,7 @@ export async function * readRunners({cluster, place}: Pick<Look, 'cluster' | 'pl
 		const step = await reading.next();
 		if (!step.done) {
 			yield {
-				kind: 'progress', what: 'looking for pods that run the client', done: step.value, total: usualNamespaces.length + 1,
+				kind: 'progress', what: 'searching for Helm client pods', done: step.value, total: usualNamespaces.length + 1,
 			};
 			continue;
 		}

@@ -24,12 +24,9 @@ const sampled = (address: string, answer: Result<LiveAnswer> | undefined): Reado
 };
 
 /**
-Takes a sample of a release's records and of the live objects that its newest manifest lists, hooks included: their versions and writers, nothing of their content.
-
-What may not be read is left out. Problems: those of listing the records.
-
-@yields The progress of listing.
-*/
+ * Samples the resourceVersions and field managers of a release's records and of the resources and hooks in its latest
+ * revision. Unreadable resources are omitted. Fails only if the records cannot be listed.
+ */
 export async function * takeSample(session: Session, history: History, signal: AbortSignal): Steps<Sample> {
 	const {namespace, name} = history.release;
 	const listed = yield * inside(session.store.list({namespace, name}, signal));

@@ -10,12 +10,14 @@ import type {Session} from '../../ports/session.ts';
 import {usualKinds} from '../drift/read-neighbours.ts';
 import {readJobLogs} from './read-job-logs.ts';
 
-/** What a repair of live objects rests on; nothing for one of records. */
+/** The cluster state needed to repair live resources. Empty for repairs that edit only release records. */
 export type FoundFacts = Pick<RepairFacts, 'live' | 'unread' | 'controller'>;
 
 const nothing: FoundFacts = {live: [], unread: [], controller: null};
 
-/** The objects that are meant: those named, or for Jobs of hooks all that the release's hooks store. */
+/**
+ * Resolves the resources that the user specified. The `hook-jobs` repair defaults to all of the release's hook Jobs.
+ */
 const namesIn = ({history, choice: {fix, objects}, place}: Wanted, kinds: readonly ServedKind[] | null): readonly ObjectName[] => {
 	const named = objects.flatMap(text => objectsNamed(text, kinds ?? usualKinds, place));
 	if (fix === 'finalizer') {
@@ -28,7 +30,7 @@ const namesIn = ({history, choice: {fix, objects}, place}: Wanted, kinds: readon
 
 const workloads = ['Deployment', 'StatefulSet', 'DaemonSet'] as const;
 
-/** Looks at every workload of the cluster for one that looks like the controller of a live object's finalizer. */
+/** Searches workloads in all namespaces for the controller likely to handle a finalizer. */
 export const readController = async (cluster: Cluster, {live}: Pick<FoundObject, 'live'>, finalizer: string, signal: AbortSignal): Promise<SeenController> => {
 	const writer = openFinalizers(live).find(({name}) => name === finalizer)?.writer ?? null;
 	const tokens = tokensOf(finalizer, writer);
@@ -51,10 +53,13 @@ const logsOf = async (cluster: Cluster, name: ObjectName, signal: AbortSignal): 
 
 type Ground = Pick<Session, 'redactor' | 'cluster'>;
 
-/** Which repair of which release; `place` is the namespace in which a name without one is looked for. */
+/** Includes the default namespace for resources specified without one. */
 type Wanted = {readonly history: History; readonly choice: RepairChoice; readonly place: string};
 
-/** Reads the live objects that a repair is about, and what else decides it: whether a Job's log is there to be saved, whether a finalizer's controller runs. The redactor learns each before anybody gets it. */
+/**
+ * Reads the resources to repair and registers their secrets with the redactor. Also checks whether a Job has logs to
+ * back up and whether a finalizer's controller is running.
+ */
 export const readFound = async ({cluster, redactor}: Ground, {history, choice, place}: Wanted, signal: AbortSignal): Promise<FoundFacts> => {
 	if (cluster === null || (choice.fix !== 'hook-jobs' && choice.fix !== 'finalizer')) {
 		return nothing;

@@ -4,13 +4,11 @@ import type {ObjectName} from '../../core/manifest/address.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 
-/** How much of the end of each log is read. */
 export type LogSize = {readonly lines: number; readonly bytes: number};
 
-/** The end of one container's log. */
 export type JobLog = {readonly pod: string; readonly container: string; readonly text: string};
 
-/** The logs of a Job's pods; `unread` where pods or a log could not be read. */
+/** The logs of a Job's pods, with a flag that is set if the pods or any log could not be read. */
 export type JobLogs = {readonly logs: readonly JobLog[]; readonly unread: boolean};
 
 const containersOf = (pod: JsonValue): readonly string[] => {
@@ -19,10 +17,11 @@ const containersOf = (pod: JsonValue): readonly string[] => {
 };
 
 /**
-Reads the logs of a Job's pods, each container's end; a container that did not run, or whose node threw its log away, has none.
-
-The label is the one that the Job controller puts on every pod it makes, since Kubernetes 1.27 beside the old one.
-*/
+ * Reads the log tail of every container in a Job's pods. Containers that never ran, or whose logs the node discarded,
+ * are omitted.
+ * Selects pods by `job-name`, which the Job controller still sets alongside the prefixed label added in Kubernetes
+ * 1.27.
+ */
 export const readJobLogs = async (cluster: Pick<Cluster, 'list' | 'log'>, {namespace, name}: ObjectName, {lines, bytes}: LogSize, signal: AbortSignal): Promise<JobLogs> => {
 	const pods = await cluster.list({
 		apiVersion: 'v1', kind: 'Pod', namespace, labelSelector: `job-name=${name}`, fieldSelector: null, limit: null,

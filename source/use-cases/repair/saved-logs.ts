@@ -5,13 +5,18 @@ import type {BackupFile} from '../../ports/file-system.ts';
 import type {Session} from '../../ports/session.ts';
 import {readJobLogs} from './read-job-logs.ts';
 
-/** How much of each log is saved: its last megabyte. */
 const size = {lines: 100_000, bytes: 1024 * 1024};
 
-/** A file of a backup that is no record and no object; names of pods and containers have no `_`. */
+/**
+ * Pod and container names cannot contain `_`, so the file name is unambiguous and cannot collide with a saved record or
+ * resource.
+ */
 const fileOf = (pod: string, container: string): string => `_log_${pod}_${container}.txt`;
 
-/** The logs of the Jobs that a plan deletes, as files of its backup. Problem `forbidden` where one cannot be read now that could be when the plan was made, unless the person accepted that. */
+/**
+ * Returns backup files with the logs of the Jobs that a plan deletes. Fails with `forbidden` if a log is unreadable,
+ * unless the user acknowledged that.
+ */
 export const savedLogs = async ({cluster}: Pick<Session, 'cluster'>, plan: Plan, signal: AbortSignal): Promise<Result<readonly BackupFile[]>> => {
 	const files: BackupFile[] = [];
 	const isAccepted = plan.reasons.some(({code, acknowledged}) => code === 'log-unread' && acknowledged) && standingReasons(plan).length === 0;
@@ -22,7 +27,7 @@ export const savedLogs = async ({cluster}: Pick<Session, 'cluster'>, plan: Plan,
 
 		const {logs, unread} = await readJobLogs(cluster, patch.target, size, signal);
 		if (unread && !isAccepted) {
-			return fail('forbidden', `The log of ${patch.object} cannot be read any more, so that it cannot be saved.`, 'Nothing was deleted. Look at the new plan.');
+			return fail('forbidden', `Cannot back up the logs of ${patch.object}: they are no longer readable.`, 'Nothing was deleted. Review the updated plan.');
 		}
 
 		files.push(...logs.map(({pod, container, text}) => ({name: fileOf(pod, container), content: text})));

@@ -22,10 +22,10 @@ import {doing, inside} from '../progress.ts';
 import {readOwnEntries} from '../read-own-entries.ts';
 import {nothingRecorded, readFacts} from '../triage-release.ts';
 
-/** Acts that a report tells whole, each with its backup; older ones are counted. */
+/** Older actions are only counted. */
 const newestActs = 10;
 
-/** The current state of a release that only the journal and backups still know. */
+/** The state reported for a release that exists only in the journal and backups. */
 const notInstalled: Omit<Seen, 'time'> = {
 	verdict: 'none',
 	findings: [],
@@ -33,7 +33,7 @@ const notInstalled: Omit<Seen, 'time'> = {
 	target: {revision: null, why: 'the release is not installed', passedOver: []},
 };
 
-/** What a backup knows of the time before its act; its secrets are learnt before anything of it leaves. */
+/** Reads the diagnosis and history saved in an action's backup, and registers their secrets with the redactor. */
 const readBefore = async (session: Session, history: History, {backupId}: Act): Promise<Pick<ReportedAct, 'seen' | 'before'>> => {
 	const read = backupId === null ? null : await session.files.readBackup(backupId);
 	if (backupId === null || read?.ok !== true) {
@@ -48,12 +48,9 @@ const readBefore = async (session: Session, history: History, {backupId}: Act): 
 };
 
 /**
-Writes down a release: what was seen before each act of ours, what was decided and run, how it was before and is now, and what is left to do.
-
-From the release as it is now, this machine's journal, and the backups that its acts left. Problems: those of reading the release and the journal; `interrupted`.
-
-@yields Progress.
-*/
+ * Builds an incident report from the current release, the local journal and backups. It covers the diagnosis before
+ * each action, the commands run, the history before and after, and follow-up work.
+ */
 export async function * reportRelease(session: Session, query: ReleaseQuery, signal: AbortSignal): Steps<Report> {
 	const read = yield * inside(readFacts(session, {...query, live: true}, signal));
 	if (!read.ok && read.problem.code !== 'not-found') {
@@ -73,7 +70,7 @@ export async function * reportRelease(session: Session, query: ReleaseQuery, sig
 
 	const acts: ReportedAct[] = [];
 	for (const act of all.slice(-newestActs)) {
-		yield doing('reading what was saved');
+		yield doing('reading backups');
 		acts.push({...act, commands: commandsOf(act), ...await readBefore(session, history, act)});
 	}
 

@@ -6,10 +6,9 @@ import {inside, type Progress} from '../progress.ts';
 import {triageRelease} from '../triage-release.ts';
 
 /**
-What is seen of a release before it is acted on, to be kept with the backup: afterwards nobody can see it any more. Null where it cannot be judged, which is no reason not to act.
-
-@yields Progress.
-*/
+ * Captures the diagnosis for the backup, since it cannot be reproduced after the action. Returns null if triage fails,
+ * which must not block the action.
+ */
 export async function * seeBefore(session: Session, {release: {namespace, name}}: Plan, signal: AbortSignal): AsyncGenerator<Progress, Seen | null, void> {
 	const judged = yield * inside(triageRelease(session, {namespace, name, live: true}, signal));
 	return judged.ok ? seenOf(judged.value.triage, utc(session.clock.now())) : null;

@@ -10,10 +10,10 @@ import {drained} from '../progress.ts';
 import {readLive} from './read-live.ts';
 import {tryWrites} from './try-writes.ts';
 
-/** What says which hooks run, and how Helm applies them. */
+/** The facts that determine which hooks run and how Helm applies them. */
 type Hooked = Parameters<typeof keptHooks>[0] & Parameters<typeof methodOf>[0];
 
-/** Asks the API server by a dry run what it says to hooks over those of their objects that are there. */
+/** Runs a server-side dry run for each hook resource that already exists. */
 export const tryHooks = async (cluster: Cluster, objects: readonly ManifestObject[], live: ReadonlyMap<string, Known<JsonValue>>, signal: AbortSignal): Promise<ReadonlyMap<string, TriedWrite>> => {
 	const there = objects.filter(({address}) => {
 		const found = live.get(address);
@@ -22,7 +22,10 @@ export const tryHooks = async (cluster: Cluster, objects: readonly ManifestObjec
 	return drained(tryWrites(cluster, there.map(object => ({address: object.address, wanted: wantedHook(object)})), signal));
 };
 
-/** Reads what earlier runs of the target's hooks may have left in their way. Where Helm applies server-side, the API server is asked by a dry run what it says to the hook over what is there. */
+/**
+ * Reads resources left by earlier hook runs that could conflict with the target revision's hooks. With server-side
+ * apply, also dry-runs each hook against the existing resource.
+ */
 export const readHookObjects = async (cluster: Cluster, facts: Hooked, redactor: Redactor, signal: AbortSignal): Promise<RollbackFacts['hookObjects']> => {
 	const objects = new Map(keptHooks(facts).map(({object}) => [object.address, object])).values().toArray();
 	if (objects.length === 0) {

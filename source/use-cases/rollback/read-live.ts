@@ -5,7 +5,6 @@ import type {JsonValue} from '../../core/record/types.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
 import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
 
-/** An object by its name, and the address that it goes by. */
 type Addressed = ObjectName & {readonly address: string};
 
 const asKnown = (answer: Result<LiveAnswer>, {kind}: Addressed): Known<JsonValue> => {
@@ -28,7 +27,10 @@ const asKnown = (answer: Result<LiveAnswer>, {kind}: Addressed): Known<JsonValue
 	}
 };
 
-/** Reads whole live objects, by address. What may not or could not be read stays unknown, and is never taken for absent. The redactor learns what is in them before anything of them is shown. */
+/**
+ * Reads live resources, keyed by address, and registers their secrets with the redactor. A resource that cannot be read
+ * is unknown, never absent.
+ */
 export const readLive = async (objects: readonly Addressed[], cluster: Cluster, redactor: Redactor, signal: AbortSignal): Promise<ReadonlyMap<string, Known<JsonValue>>> => {
 	const answers = await cluster.read(objects, signal);
 	const live = new Map(objects.map((object, index) => [object.address, asKnown(answers[index]!, object)] as const));

@@ -2,10 +2,10 @@ import {imagesOf, type RunningImages} from '../../core/plan/rehearsal/images.ts'
 import {known, unreadable, type Known} from '../../core/problem/known.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 
-/** Objects at most: enough for any release, and no flood from a namespace of thousands. */
+/** Enough for any release, while bounding the response in very large namespaces. */
 const most = 500;
 
-/** The images of a namespace's pods and ReplicaSets; not known where either may not be listed. */
+/** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
 export const readRunning = async (cluster: Cluster, namespace: string, signal: AbortSignal): Promise<Known<RunningImages>> => {
 	const list = async (apiVersion: string, kind: string): ReturnType<Cluster['list']> => cluster.list({
 		apiVersion,

@@ -5,10 +5,9 @@ import type {Result} from '../../core/problem/problem.ts';
 import {inParallel} from '../in-parallel.ts';
 import type {Progress} from '../progress.ts';
 
-/** Dry runs at the same time. */
 const limit = 12;
 
-/** One object to try, with what Helm adds to it. */
+/** A resource to dry-run, including the metadata that Helm adds. */
 export type Attempt = Pick<PlannedObject, 'address' | 'wanted'>;
 
 const answerOf = (answer: Result<ApplyAnswer>, conflicts: Extract<TriedWrite, {kind: 'applied'}>['conflicts']): TriedWrite => {
@@ -23,17 +22,20 @@ const answerOf = (answer: Result<ApplyAnswer>, conflicts: Extract<TriedWrite, {k
 		}
 
 		case 'conflict': {
-			// A forced apply meets none; another server's answer to it says nothing
+			// A forced apply should never conflict, so this response is inconclusive.
 			return {kind: 'not-tried', why: said.message};
 		}
 
 		case 'refused': {
-			return said.code === 'dry-run-forbidden' ? {kind: 'not-tried', why: `a webhook forbids dry runs of it: ${said.message}`} : said;
+			return said.code === 'dry-run-forbidden' ? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${said.message}`} : said;
 		}
 	}
 };
 
-/** A run without force says what conflicts; where something does, a forced one says what would come of it, and whether that is taken at all. */
+/**
+ * Applies without force to find conflicts. If there are any, retries with force to get the merged result and see
+ * whether the server accepts it.
+ */
 const tryOne = async (cluster: Cluster, {wanted}: Attempt, signal: AbortSignal): Promise<TriedWrite> => {
 	const plain = await cluster.dryRunApply({object: wanted, force: false, manager: 'helm'}, signal);
 	return plain.ok && plain.value.kind === 'conflict'
@@ -41,17 +43,13 @@ const tryOne = async (cluster: Cluster, {wanted}: Attempt, signal: AbortSignal):
 		: answerOf(plain, []);
 };
 
-/**
-Asks the API server, by dry runs that change nothing, what it says to each object that is to be written. Where there is no server to ask, as in a folder, nothing was tried.
-
-@yields Progress.
-*/
+/** Runs a server-side dry run for each resource. Without an API server, as in a dump, every result is `not-tried`. */
 export async function * tryWrites(cluster: Cluster, attempts: readonly Attempt[], signal: AbortSignal): AsyncGenerator<Progress, ReadonlyMap<string, TriedWrite>, void> {
 	const work = inParallel(attempts, limit, async attempt => tryOne(cluster, attempt, signal), () => signal.aborted);
 	for (;;) {
 		const step = await work.next();
 		if (!step.done) {
-			yield {kind: 'progress', what: 'asking the API server by dry runs', done: step.value, total: attempts.length};
+			yield {kind: 'progress', what: 'running server-side dry runs', done: step.value, total: attempts.length};
 			continue;
 		}
 

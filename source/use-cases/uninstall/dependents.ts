@@ -5,7 +5,10 @@ import {findRelease} from '../find-release.ts';
 import {drained} from '../progress.ts';
 import {asKnown} from '../read-records.ts';
 
-/** Which of these releases are there, by their metadata alone, and of which nobody can tell. One of which the history alone was kept needs nothing any more. */
+/**
+ * Checks record metadata for which of these releases are installed. A failed lookup is included with `seen: false`.
+ * Releases uninstalled with `--keep-history` are omitted.
+ */
 export const lookForDependents = async (session: Session, releases: readonly string[], signal: AbortSignal): Promise<readonly Dependent[]> => {
 	const looked = await Promise.all(releases.map(async (release): Promise<Dependent | null> => {
 		const slash = release.indexOf('/');

@@ -20,7 +20,7 @@ import {tryHooks} from '../rollback/read-hook-objects.ts';
 import {readLive} from '../rollback/read-live.ts';
 import {readMadeClaims, readVolumes} from './read-storage.ts';
 
-/** What is known before anything of the objects was read. */
+/** The facts available before manifests and live resources are read. */
 export type Begun = Omit<UninstallFacts, keyof typeof nothingSeen | 'documents' | 'hooks' | 'crds' | 'served'>;
 
 const nothingSeen = {
@@ -34,7 +34,6 @@ const nothingSeen = {
 	denied: [],
 } satisfies Pick<UninstallFacts, 'live' | 'triedHooks' | 'volumes' | 'madeClaims' | 'ofKinds' | 'releasesIn' | 'controllers' | 'denied'>;
 
-/** Objects of a kind that are counted at most. */
 const most = 1000;
 
 const countOf = async (cluster: Cluster, definition: JsonValue, signal: AbortSignal): Promise<Known<number>> => {
@@ -58,7 +57,7 @@ const countOf = async (cluster: Cluster, definition: JsonValue, signal: AbortSig
 	return listed.ok ? known(listed.value.length) : unreadable(listed.problem);
 };
 
-/** Releases that have records in a namespace, but for the one that is taken away. */
+/** Lists the releases in a namespace, except the one being uninstalled. */
 const releasesIn = async ({store}: Look, namespace: string, {history: {release}}: Begun, signal: AbortSignal): Promise<readonly string[]> => {
 	const listed = await drained(inside(store.list({namespace, name: null}, signal)));
 	const names = listed.ok ? [...new Set(listed.value.objects.map(object => releaseNameOf(object)))] : [];
@@ -72,7 +71,10 @@ const liveOf = (live: UninstallFacts['live'], address: string): JsonValue => {
 
 type Losses = Pick<UninstallFacts, 'volumes' | 'madeClaims' | 'ofKinds' | 'releasesIn' | 'controllers'>;
 
-/** Who looks like handling the finalizers of what goes. The workloads of the cluster are listed once, and only where there is such a finalizer. */
+/**
+ * Finds the likely controller for each finalizer on the resources to delete. Workloads are listed at most once, and
+ * only if there is a finalizer.
+ */
 const readControllers = async (cluster: Cluster, objects: readonly ManifestObject[], live: UninstallFacts['live'], signal: AbortSignal): Promise<UninstallFacts['controllers']> => {
 	const controllers = new Map<string, SeenController>();
 	for (const {address} of objects) {
@@ -85,7 +87,10 @@ const readControllers = async (cluster: Cluster, objects: readonly ManifestObjec
 	return controllers;
 };
 
-/** What goes with the objects that go: volumes, objects of a kind, releases of a namespace. */
+/**
+ * Reads what the deletions would cascade to: the volumes of PVCs, the custom resources of CRDs and other releases in
+ * deleted namespaces.
+ */
 const readLosses = async (look: Look, facts: UninstallFacts, gone: readonly ManifestObject[], signal: AbortSignal): Promise<Losses> => {
 	const cluster = look.cluster!;
 	const {made, claims} = await readMadeClaims(cluster, gone, facts.live, signal);
@@ -113,7 +118,6 @@ const readLosses = async (look: Look, facts: UninstallFacts, gone: readonly Mani
 
 type Named = Omit<Touched, 'verb'>;
 
-/** What Helm deletes and what its hooks create. */
 const touchedBy = (going: readonly Named[], hookObjects: readonly Named[]): readonly Touched[] => {
 	const touched = (objects: readonly Named[], verb: Touched['verb']): readonly Touched[] => objects.map(({address, apiVersion, kind}) => ({
 		address,
@@ -125,10 +129,9 @@ const touchedBy = (going: readonly Named[], hookObjects: readonly Named[]): read
 };
 
 /**
-Reads what an uninstall is planned from: the manifest and the hooks of the revision that Helm takes, fresh discovery, every live object of both, and what goes along with those that go.
-
-@yields Progress.
-*/
+ * Reads the manifest and hooks of the revision that Helm will uninstall, API discovery, the live resources and any
+ * cascading deletions.
+ */
 export async function * gather(look: Look, begun: Begun, signal: AbortSignal): AsyncGenerator<Progress, UninstallFacts, void> {
 	const {cluster, redactor, world} = look;
 	yield doing('reading the manifest');
@@ -149,7 +152,7 @@ export async function * gather(look: Look, begun: Begun, signal: AbortSignal): A
 		};
 	}
 
-	yield doing('asking the API server what it serves');
+	yield doing('discovering API resources');
 	const discovery = await cluster.discover(signal);
 	const served: UninstallFacts['served'] = discovery.ok ? known(discovery.value) : unreadable(discovery.problem);
 	const kinds = served.known ? served.value.kinds : null;
@@ -162,7 +165,7 @@ export async function * gather(look: Look, begun: Begun, signal: AbortSignal): A
 	const objects = takenObjects(first);
 	const {namespace} = begun.cluster;
 	const hookObjects = hooks.flatMap(({index, documents}) => manifestObjects(documents, namespace, kinds).map(object => ({object, hook: all[index]!})));
-	yield doing(`reading ${counted(objects.length + hookObjects.length, 'live object')}`);
+	yield doing(`reading ${counted(objects.length + hookObjects.length, 'live resource')}`);
 	const looked = new Map([...objects, ...hookObjects.map(({object}) => object)].map(object => [object.address, object]));
 	const live = await readLive(looked.values().toArray(), cluster, redactor, signal);
 	const seen = {...first, live};
@@ -174,7 +177,7 @@ export async function * gather(look: Look, begun: Begun, signal: AbortSignal): A
 	}
 
 	const running = new Set(runningHooks(seen).map(({hook}) => hook));
-	yield doing('asking what you may do, and what goes along');
+	yield doing('checking permissions and cascading deletions');
 	const [losses, triedHooks, denied] = await Promise.all([
 		readLosses(look, seen, gone, signal),
 		hookMethod(seen) === 'ssa' ? tryHooks(cluster, keptHooks(seen).map(({object}) => object), live, signal) : nothingSeen.triedHooks,

@@ -9,10 +9,9 @@ import type {Cluster} from '../../ports/cluster.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Moves} from '../helm-run/moves.ts';
 
-/** Seconds for which what goes is looked for: pods take half a minute as a rule, and what they use goes after them. */
+/** Pods typically take 30 seconds to terminate, and the resources they use are deleted after that. */
 const lookSeconds = 60;
 
-/** Seconds between two looks. */
 const pause = 2;
 
 const nameOf = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
@@ -25,7 +24,10 @@ const nameOf = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
 	};
 };
 
-/** Which of the objects are still there; one that was made anew meanwhile is another one. What cannot be read counts as there, since nobody saw it go. */
+/**
+ * A recreated resource (different UID) counts as deleted. An unreadable one counts as remaining, because its deletion
+ * is unconfirmed.
+ */
 const look = async (cluster: Cluster, objects: readonly PlannedObject[], signal: AbortSignal): Promise<readonly LeftObject[]> => {
 	const answers = await cluster.read(objects.map(object => nameOf(object)), signal);
 	return objects.flatMap((object, index): LeftObject[] => {
@@ -45,12 +47,10 @@ const look = async (cluster: Cluster, objects: readonly PlannedObject[], signal:
 };
 
 /**
-Looks for what an uninstall was to delete: once where it failed, else until it is gone or a minute has passed. An object whose finalizer somebody has accepted to hang is not waited for.
-
-Aborting the signal ends the wait; what is left is told all the same.
-
-@yields The outcome so far.
-*/
+ * Polls for up to a minute until the uninstalled resources are deleted, or checks once if Helm failed. Does not wait
+ * for resources whose stuck finalizer the user acknowledged. Aborting ends the wait but still reports the remaining
+ * resources.
+ */
 export async function * lookForLeft(session: Session, checked: UninstallOutcome, signal: AbortSignal): Moves<UninstallPlan, UninstallOutcome> {
 	const {cluster, clock} = session;
 	const {plan, exitCode} = checked;
@@ -68,7 +68,7 @@ export async function * lookForLeft(session: Session, checked: UninstallOutcome,
 		}
 
 		yield {kind: 'partial', value: {...checked, left}};
-		yield {kind: 'progress', what: 'waiting for what was deleted to be gone, seconds', done: passed, total: lookSeconds};
+		yield {kind: 'progress', what: 'waiting for resources to be deleted (seconds)', done: passed, total: lookSeconds};
 		await clock.sleep(pause * 1000, signal);
 	}
 }

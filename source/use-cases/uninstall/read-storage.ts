@@ -9,13 +9,15 @@ import type {Result} from '../../core/problem/problem.ts';
 
 type Live = UninstallFacts['live'];
 
-/** Claims of one namespace that are read at most. */
 const most = 1000;
 
-/** Which claims were made by template, and each of them as it is live, by address. */
+/** The PVCs created from `volumeClaimTemplates`, and their live state by address. */
 type Claims = {readonly made: Known<readonly MadeClaim[]>; readonly claims: ReadonlyMap<string, JsonValue>};
 
-/** The claims that the StatefulSets of a release made from their templates; not known where claims of one of their namespaces may not be listed. */
+/**
+ * Finds the PVCs created by a release's StatefulSets. The result is unknown if PVCs cannot be listed in one of their
+ * namespaces.
+ */
 export const readMadeClaims = async (cluster: Cluster, objects: readonly ManifestObject[], live: Live, signal: AbortSignal): Promise<Claims> => {
 	const makers = objects.filter(({kind, namespace}) => kind === 'StatefulSet' && namespace !== null);
 	const made: MadeClaim[] = [];
@@ -53,7 +55,10 @@ const reclaimOf = (answer: Result<LiveAnswer> | undefined): string | null => ans
 	? filledTextAt(objectAt(answer.value.value, 'spec'), 'persistentVolumeReclaimPolicy')
 	: null;
 
-/** The volumes behind claims, with what becomes of each when its claim goes. A claim that was not seen has an unknown one; a volume that may not be read has no reclaim policy. */
+/**
+ * Reads the PersistentVolume and reclaim policy for each PVC. The volume is unknown if the PVC was unreadable, and the
+ * policy is null if the volume was.
+ */
 export const readVolumes = async (cluster: Cluster, claims: ReadonlyMap<string, Known<JsonValue>>, signal: AbortSignal): Promise<ReadonlyMap<string, Known<Volume | null>>> => {
 	const named = claims.entries().map(([address, claim]) => ({address, claim, volume: claim.known ? volumeName(claim.value) : null})).toArray();
 	const asked = [...new Set(named.flatMap(({volume}) => volume ?? []))];

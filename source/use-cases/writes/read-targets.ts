@@ -7,13 +7,12 @@ import type {JsonValue} from '../../core/record/types.ts';
 import type {Session} from '../../ports/session.ts';
 import {moved} from '../acting/verify.ts';
 
-/** Live objects by address; null for one that is not there. */
+/** Live resources by address. Null means that the resource does not exist. */
 export type Targets = ReadonlyMap<string, JsonValue>;
 
-/** The writes of a plan to live objects, in their order. */
 const objectPatches = ({steps}: Pick<Plan, 'steps'>): readonly ObjectPatch[] => steps.flatMap(({patch}) => patch?.subject === 'object' ? [patch] : []);
 
-/** Reads the objects that a plan writes, each once. Problems: those of reading the first that cannot be read. */
+/** Reads each resource that the plan modifies. Fails with the first read error. */
 export const readTargets = async (session: Session, plan: Pick<Plan, 'steps'>, signal: AbortSignal): Promise<Result<Targets>> => {
 	const targets = new Map(objectPatches(plan).map(({object, target}) => [object, target]));
 	if (targets.size === 0) {
@@ -21,7 +20,7 @@ export const readTargets = async (session: Session, plan: Pick<Plan, 'steps'>, s
 	}
 
 	if (session.cluster === null) {
-		return fail('read-only', 'There is no cluster to act on.');
+		return fail('read-only', 'Cannot apply the plan without a cluster connection.');
 	}
 
 	const answers = await session.cluster.read(targets.values().toArray(), signal);
@@ -44,19 +43,22 @@ const movedTarget = (patch: ObjectPatch, now: JsonValue, isFirst: boolean): read
 	const {object, operation, target, changes} = patch;
 	const held = liveObjectOf(now);
 	if (held === null) {
-		return [`${object} is gone.`];
+		return [`${object} was deleted.`];
 	}
 
 	if (held.uid !== target.uid) {
-		return [`${object} was deleted and made anew.`];
+		return [`${object} was deleted and recreated.`];
 	}
 
 	return operation === 'delete'
-		? (held.resourceVersion === target.resourceVersion || !isFirst ? [] : [`${object} was written.`])
-		: changes.filter(({pointer, from}) => isFirst && !sameValue(valueAtPointer(now, pointer)?.value ?? null, from)).map(({path}) => `${path} of ${object} was written.`);
+		? (held.resourceVersion === target.resourceVersion || !isFirst ? [] : [`${object} was modified.`])
+		: changes.filter(({pointer, from}) => isFirst && !sameValue(valueAtPointer(now, pointer)?.value ?? null, from)).map(({path}) => `${path} of ${object} was modified.`);
 };
 
-/** Holds the objects of a plan to what it saw: each is the same one, with the same value in every field that is written; what is deleted is as it was altogether. Later writes to one object build on earlier ones, and are held right before they are done. Problem `moved`. */
+/**
+ * Fails with `moved` if a target changed since planning: its UID, a field to be patched or, for a deletion, its
+ * resourceVersion. Later writes to the same resource build on the first, so they are verified just before they run.
+ */
 export const holdTargets = (plan: Pick<Plan, 'steps'>, targets: Targets): Result<null> => {
 	const patches = objectPatches(plan);
 	const changes = patches.flatMap((patch, index) => movedTarget(patch, targets.get(patch.object) ?? null, patches.findIndex(({object}) => object === patch.object) === index));

@@ -11,10 +11,10 @@ import type {Targets} from './read-targets.ts';
 import {writeObject} from './write-object.ts';
 import {writeRecord, type Pinned, type RecordWriting} from './write-record.ts';
 
-// What has been sent cannot be taken back, so nothing between two writes listens to an interruption.
+// Never aborted, because a write that was already sent cannot be canceled.
 const {signal: unstoppable} = new AbortController();
 
-/** Records and live objects as our last write left them. */
+/** The expected state of release records and resources after the last write. */
 type State = {readonly pinned: Pinned; readonly targets: Targets};
 
 const writeOne = async (writing: RecordWriting, patch: PlannedPatch, outcome: WriteOutcome, {pinned, targets}: State): Promise<Result<State>> => {
@@ -27,24 +27,19 @@ const writeOne = async (writing: RecordWriting, patch: PlannedPatch, outcome: Wr
 	return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
 };
 
-/** What is written, for the journal: its values pass the redactor. */
 const changeWords = ({operation, changes}: PlannedPatch, {redactor}: Session): string => operation === 'patch'
 	? changes.map(change => changeInWords(change, redactor)).join('; ')
 	: operation;
 
-/** Holds cluster and records to what they were, our own writes reckoned in. */
+/** Verifies that the cluster and release records have not changed since planning, apart from our own writes. */
 const verifyAgain = async (session: Session, plan: Plan, pinned: Pinned): Promise<Result<null>> => verify(session, {...plan, records: pinned}, unstoppable);
 
-/** What the writes came to: the outcome so far, and the problem that stopped them, if one did. */
 export type Written = {readonly outcome: WriteOutcome; readonly pinned: Pinned; readonly problem: Problem | null};
 
 /**
-Runs the writes of a plan one after the other. Before each of them cluster and records are read again; the first that is refused ends it.
-
-Nothing is interrupted between two writes: half of a plan is worse than all or none of it.
-
-@yields The outcome so far.
-*/
+ * Applies a plan's writes in order, verifying the cluster and release records before each one and stopping at the first
+ * failure. It cannot be interrupted, because a half-applied plan is worse than a completed one.
+ */
 export async function * runWrites(writing: RecordWriting, begun: WriteOutcome): AsyncGenerator<Step<WriteOutcome>, Written, void> {
 	const {session} = writing;
 	const {plan} = begun;
@@ -74,9 +69,9 @@ export async function * runWrites(writing: RecordWriting, begun: WriteOutcome): 
 	return {outcome, pinned: state.pinned, problem: null};
 }
 
-/** What else moved while we wrote, by the records' metadata; a Problem where they cannot be read. */
+/** Compares record metadata and the cluster identity to find changes that other clients made during our writes. */
 export const movedBeside = async (session: Session, {plan}: WriteOutcome, pinned: Pinned): Promise<Result<readonly string[]>> => {
-	const identity = await session.cluster?.identity(unstoppable) ?? fail('read-only', 'There is no cluster to look at.');
+	const identity = await session.cluster?.identity(unstoppable) ?? fail('read-only', 'Cannot verify the writes without a cluster connection.');
 	if (!identity.ok) {
 		return identity;
 	}

@@ -9,10 +9,9 @@ import type {Session} from '../../ports/session.ts';
 import {moved} from '../acting/verify.ts';
 import type {WriteSource} from './write-source.ts';
 
-/** What records are written with, and where their content comes from. */
 export type RecordWriting = {readonly session: Session; readonly writer: LedgerWriter; readonly source: WriteSource};
 
-/** The records as the last write left them. */
+/** The UID and resourceVersion of each release record after the last write. */
 export type Pinned = readonly PinnedRecord[];
 
 const {signal: unstoppable} = new AbortController();
@@ -24,7 +23,7 @@ const pin = ({name, uid, resourceVersion}: StoredObject, revision: number | null
 	revision,
 });
 
-/** Does one write of a plan to a record, and gives the state that the records have by it. */
+/** Creates, patches or deletes one release record and returns the expected versions of all records afterwards. */
 export const writeRecord = async ({session: {store}, writer, source}: RecordWriting, patch: RecordPatch, {plan: {release, cluster}, before}: WriteOutcome, pinned: Pinned): Promise<Result<Pinned>> => {
 	const name = recordNameIn(patch);
 	const others = pinned.filter(record => record.name !== name);
@@ -37,7 +36,7 @@ export const writeRecord = async ({session: {store}, writer, source}: RecordWrit
 	const state = pinned.find(record => record.name === name);
 	const held = before.revisions.find(({record}) => record.object.name === name);
 	if (state === undefined || held === undefined) {
-		return moved([`${name} in ${release.namespace ?? cluster.namespace} is gone.`]);
+		return moved([`${name} in namespace ${release.namespace ?? cluster.namespace} was deleted.`]);
 	}
 
 	if (patch.operation === 'delete') {
@@ -47,7 +46,7 @@ export const writeRecord = async ({session: {store}, writer, source}: RecordWrit
 
 	const read = await store.read(held.record.object, unstoppable);
 	if (!read.ok) {
-		return read.problem.code === 'not-found' ? moved([`${name} is gone.`]) : read;
+		return read.problem.code === 'not-found' ? moved([`${name} was deleted.`]) : read;
 	}
 
 	const changes = movedRecords([state], [pin(read.value.object, null)]);

@@ -6,22 +6,22 @@ import {decodeRecord} from '../../core/record/decode-record.ts';
 import {rewriteRecord} from '../../core/record/rewrite-record.ts';
 import type {RecordContent} from '../../ports/ledger-writer.ts';
 
-/** What a planned write puts into a record: for `patch` its new content by the record as it is, for `create` the whole saved record. */
+/** Supplies the content for release record writes: `contentOf` for a patch, `saved` for a record to create. */
 export type WriteSource = {
 	readonly contentOf: (patch: RecordPatch, record: StoredRecord) => Result<RecordContent>;
 	readonly saved: (patch: RecordPatch) => Result<StoredRecord>;
 };
 
-/** Applies the changes that stand in the plan itself. Nothing is made anew: there is nothing to make it from. */
+/** Applies the plan's field changes to existing records. It cannot create records. */
 export const plannedChanges = (maxBytes: number): WriteSource => ({
 	contentOf(patch, record) {
 		const {release} = decodeRecord(record, {maxBytes});
 		if (release === null) {
-			return fail('moved', `${patch.object} cannot be decoded any more.`, 'Nothing was written to it. Read the release again.');
+			return fail('moved', `${patch.object} can no longer be decoded.`, 'The record was not changed. Reload the release and try again.');
 		}
 
 		const rewritten = rewriteRecord({object: record.object, json: release.json}, changesIn(patch));
-		return rewritten.ok ? ok(rewritten) : fail('action-failed', `${patch.object} would have ${rewritten.bytes} bytes, more than the API server stores.`, 'Nothing was written to it.');
+		return rewritten.ok ? ok(rewritten) : fail('action-failed', `${patch.object} would be ${rewritten.bytes} bytes, which exceeds the API server's size limit.`, 'The record was not changed.');
 	},
-	saved: ({object}) => fail('action-failed', `${object} cannot be made anew: nothing was saved of it.`),
+	saved: ({object}) => fail('action-failed', `Cannot recreate ${object}: there is no backup of it.`),
 });
