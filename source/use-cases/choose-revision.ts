@@ -2,11 +2,11 @@ import type {History, Revision} from '../core/ledger/types.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Release} from '../core/record/types.ts';
 
-/** The revision of a number, else the one that Helm takes for last. Problem: `not-found`, with the numbers that are there. */
+/** Selects the requested revision, or Helm's latest if null. The `not-found` error lists the available revisions. */
 export const choose = ({revisions, believed, release}: History, wanted: number | null): Result<Revision> => {
 	const number = wanted ?? believed.last;
 	const matching = number === null ? revisions.slice(0, 1) : revisions.filter(({revision}) => revision === number);
-	// Two objects may claim one revision; the one that decodes is the one that Helm reads.
+	// Two records can have the same revision number. Helm reads the one that decodes.
 	const found = matching.find(({record}) => record.decoded?.release) ?? matching[0];
 
 	if (found !== undefined) {
@@ -14,28 +14,32 @@ export const choose = ({revisions, believed, release}: History, wanted: number |
 	}
 
 	const numbers = revisions.map(({revision}) => revision).filter(revision => revision !== null);
-	return fail('not-found', `${release.name} has no revision ${number ?? ''}.`, numbers.length === 0 ? null : `It has ${numbers.join(', ')}.`);
+	return fail('not-found', `Release ${release.name} has no revision ${number ?? ''}.`, numbers.length === 0 ? null : `Available revisions: ${numbers.join(', ')}.`);
 };
 
-/** Why a revision without a body has none: problem `forbidden` where it may not be read, else `record-fault`. */
+/**
+ * Fails with `forbidden` if access to the release record was denied, and with `record-fault` if it cannot be decoded.
+ */
 export const unreadable = ({release}: History, {revision, fault, record}: Revision): ReturnType<typeof fail> => {
 	const which = `${release.name}${revision === null ? '' : ` revision ${revision}`} (${record.object.kind} ${record.object.name})`;
 
 	if (record.decoded === null) {
-		return fail('forbidden', `The record of ${which} may not be read; its labels alone are known.`, 'Ask for the right to get it.');
+		return fail('forbidden', `Permission denied reading the release record of ${which}. Only its labels are available.`, 'Ask your cluster administrator for RBAC permission to get it.');
 	}
 
 	return fail(
 		'record-fault',
-		fault === null ? `The record of ${which} cannot be read: it is a record of Helm 2, whose body has another format.` : `The record of ${which} cannot be read: ${fault.message}`,
+		fault === null ? `Cannot decode the release record of ${which}: the Helm 2 format is not supported.` : `Cannot decode the release record of ${which}: ${fault.message}`,
 		fault === null ? null : fault.hint,
 	);
 };
 
-/** A revision whose body was read. */
 export type ReadableRevision = {readonly revision: Revision; readonly release: Release};
 
-/** A revision that was named, with its body. Problems: `not-found` where there is none of that number, `record-fault` where its body does not decode, `forbidden` where it may not be read. */
+/**
+ * Errors: `not-found` if the revision does not exist, `record-fault` if it cannot be decoded, `forbidden` if access is
+ * denied.
+ */
 export const chooseReadable = (history: History, wanted: number): Result<ReadableRevision> => {
 	const chosen = choose(history, wanted);
 	if (!chosen.ok) {

@@ -15,38 +15,30 @@ import type {ReleaseQuery} from './find-release.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
 import {doing, inside} from './progress.ts';
 
-/** How two revisions are compared. */
 export type CompareOptions = {
-	/** Null takes the one below the other. */
+	/** Null selects the revision that precedes `after`. */
 	readonly before: number | null;
-	/** Null takes the newest. */
+	/** Null selects the latest revision. */
 	readonly after: number | null;
-	/** Values with the chart's defaults, as `helm get values --all`. */
+	/** Includes the chart's default values, like `helm get values --all`. */
 	readonly all: boolean;
-	/** Milliseconds after which fields are not compared any more. */
+	/** Time limit for field-by-field comparison, in milliseconds. */
 	readonly limit: number;
 };
 
-/** Which two revisions are compared, and how. */
 export type CompareQuery = ReleaseQuery & CompareOptions;
 
 /**
-Compares two stored revisions of a release: chart, values, the objects of the manifest and the hooks.
-
-What is over the time limit is told by its text alone, and `summary.complete` is false. Problems: those of reading the history; `not-found` for a revision that is not there, `record-fault` for one that does not decode, `forbidden` for one that may not be read.
-
-@yields Progress.
-*/
+ * Compares the chart, values, manifest resources and hooks of two revisions. After the time limit, the remaining
+ * resources are compared as text only and `summary.complete` is false.
+ * Errors: see `loadHistory` and `selectReadableRevision`.
+ */
 export async function * compareRevisions(session: Session, query: CompareQuery, signal: AbortSignal): Steps<RevisionDiff> {
 	const loaded = yield * inside(loadHistory(session, query, signal));
 	return loaded.ok ? yield * diffOfHistory(session, loaded.value, query, signal) : loaded;
 }
 
-/**
-The same for a release whose history was read already.
-
-@yields Progress.
-*/
+/** Like `compareRevisions`, for a history that is already loaded. */
 export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHistory, 'history'>, options: CompareOptions, signal: AbortSignal): Steps<RevisionDiff> {
 	const sides = chooseSides(history, options);
 	if (!sides.ok) {
@@ -66,7 +58,7 @@ export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHi
 	const values = compareConfig(sides.value, options.all, hasTime());
 	const objects = pairs.map(pair => pair.before?.document.text === pair.after?.document.text || hasTime()
 		? compareDocuments(pair)
-		: compareTexts(pair, 'The time limit passed before this was compared field by field; the text differs.'));
+		: compareTexts(pair, 'The text differs, but the field-by-field comparison timed out.'));
 	const images = changedImages(objects);
 	const replicas = changedReplicas(objects);
 	return signal.aborted
@@ -100,6 +92,6 @@ const compareConfig = ({before, after}: Sides, all: boolean, hasTime: boolean): 
 		before: own,
 		after: other,
 		changes: hasTime ? [...compareValues(own, other, null)] : [],
-		why: !hasTime && !sameValue(own, other) ? 'The time limit passed before they were compared key by key; they differ.' : null,
+		why: !hasTime && !sameValue(own, other) ? 'The values differ, but the key-by-key comparison timed out.' : null,
 	};
 };

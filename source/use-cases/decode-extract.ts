@@ -36,7 +36,7 @@ const listFiles = (release: Release): readonly ExtractedFile[] => [
 	...listChartFiles(release).map(([name, content]) => [`chart/${name}`, content] as const),
 ];
 
-/** Anyone who can write a Secret chooses these names. */
+/** Chart file names are untrusted: anyone who can write the Secret controls them. */
 const isSafeName = (name: string): boolean => !/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
 
 /** Returns false if the name collides with a file that was already written, or is too long. */

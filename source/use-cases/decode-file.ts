@@ -8,22 +8,20 @@ import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {findRelease, type ReleaseQuery} from './find-release.ts';
 
-/** The part of a session that needs no cluster and no folder: files to read and a redactor. Made by `composeLocal`. */
+/** The session services that work without a cluster or a `--from` directory. */
 export type LocalSession = Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes'>;
 
-/** What one input holds: records, those that do not decode included, objects beside them, and parts that nobody can read. */
+/** The contents of one input: release records (including corrupt ones), other resources and parse errors. */
 export type DecodedFile = DecodedInput;
 
-/** Bytes of input that are read at most: half of the longest text that the runtime can hold, and far above a dump of a whole cluster's records. */
+/** Half the runtime's maximum string length, which is far more than a dump of all release records in a cluster. */
 export const inputLimit = maxInputBytes;
 
 /**
-Decodes every Helm record in a file, or in standard input for `-`, whatever layer it is cut at.
-
-An input without any record is a value too: the caller says so. Problems: `usage` for a folder or a file over the limit, `not-found` for no such file, `input-unreadable`.
-
-@yields Progress alone.
-*/
+ * Decodes every release record in a file (`-` for standard input), starting from any encoding layer. An input without
+ * records is not an error; the caller reports it.
+ * Errors: `usage` for a directory or an oversized file, `not-found`, `input-unreadable`.
+ */
 export async function * decodeFile(session: LocalSession, input: {readonly path: string}, signal: AbortSignal): Steps<DecodedFile> {
 	const name = input.path === '-' ? 'standard input' : input.path;
 	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
@@ -45,11 +43,7 @@ export async function * decodeFile(session: LocalSession, input: {readonly path:
 	return ok(decoded);
 }
 
-/**
-Decodes one Secret or ConfigMap by name, from the cluster or from `--from`.
-
-@yields Progress.
-*/
+/** Decodes one Secret or ConfigMap by name, from the cluster or from `--from`. */
 export async function * decodeStored(session: Session, query: ReleaseQuery & {readonly objectName: string}, signal: AbortSignal): Steps<DecodedFile> {
 	const found = yield * findRelease(session, query, signal);
 	if (!found.ok) {
@@ -77,7 +71,7 @@ export async function * decodeStored(session: Session, query: ReleaseQuery & {re
 	return ok({kind: 'objects', records: [record], stored: [stored.value], others: 0, faults: [], problems: [], notes});
 }
 
-/** The descriptions that Helm writes the same for every release. */
+/** Helm's standard descriptions, which never contain user data. */
 const fixedTexts: ReadonlySet<DescriptionKind> = new Set([
 	'none',
 	'install-underway',
@@ -91,8 +85,8 @@ const fixedTexts: ReadonlySet<DescriptionKind> = new Set([
 ]);
 
 /**
-Whether the description can hold a Secret's value: it is the one text of a release that `decode` shows of several records, and an error of Helm quotes whole objects.
-
-Learning the values costs as much as decoding, so it is done for such descriptions alone.
-*/
+ * Returns whether the description could leak a secret, since Helm errors can quote entire resources.
+ * With several records, the description is the only free text that `decode` prints. Registering secrets with the
+ * redactor costs as much as decoding, so it is skipped for standard descriptions.
+ */
 const holdsFreeText = ({description}: Release): boolean => !fixedTexts.has(describeText(description).kind);

@@ -3,7 +3,7 @@ import type {Backup} from '../core/plan/undo/saved-records.ts';
 import {decodeRecord} from '../core/record/decode-record.ts';
 import type {Session} from '../ports/session.ts';
 
-/** Decodes the records of a backup. The redactor learns what is in them before anything of them leaves. */
+/** Decodes the release records in a backup and registers their secrets with the redactor. */
 export const decodeSaved = ({redactor, maxDecodedBytes}: Pick<Session, 'redactor' | 'maxDecodedBytes'>, {records}: Backup): readonly LedgerRecord[] => records.map(record => {
 	const decoded = decodeRecord(record, {maxBytes: maxDecodedBytes});
 	if (decoded.release !== null) {

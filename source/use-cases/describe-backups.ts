@@ -5,12 +5,15 @@ import type {Session} from '../ports/session.ts';
 import {inParallel} from './in-parallel.ts';
 import {drained} from './progress.ts';
 
-/** A backup in a list: what it was made for, null where that cannot be read, and how many records it holds. */
+/** `plan` is null if the backup is unreadable. `records` is the number of release records in it. */
 export type DescribedBackup = {readonly id: string; readonly plan: SavedPlan | null; readonly records: number};
 
 const readers = 8;
 
-/** All backups, the newest first. One that cannot be read is a row without a plan, never left out. Problem `input-unreadable`: the folder itself. */
+/**
+ * Lists all backups, newest first, including unreadable ones. Fails with `input-unreadable` if the backup directory
+ * cannot be read.
+ */
 export const describeBackups = async ({files}: Pick<Session, 'files'>): Promise<Result<readonly DescribedBackup[]>> => {
 	const ids = await files.listBackups();
 	if (!ids.ok) {

@@ -9,14 +9,9 @@ import {executeWrites} from './execute-writes.ts';
 import {rehearseAdopt} from './rehearse-adopt.ts';
 import {plannedChanges} from './writes/write-source.ts';
 
-/** A plan as it was shown and confirmed, and what it was made from. */
+/** A confirmed adoption plan and the inputs needed to rebuild it. */
 export type AdoptExecution = AdoptChoice & {readonly plan: Plan; readonly sources: AdoptSources};
 
-/**
-Runs the plan of an adoption: see `executeWrites`.
-
-@yields Progress, and the outcome so far.
-*/
 export async function * executeAdopt(session: Session, {plan, sources, direction, keep}: AdoptExecution, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;
 	const acknowledge = acknowledgedCodes(plan);

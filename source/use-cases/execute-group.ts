@@ -19,17 +19,16 @@ import {journalMember} from './group/journal-member.ts';
 import {askPerson} from './person.ts';
 import {doing} from './progress.ts';
 
-/** What is to be run: a group as it was shown and confirmed. */
 export type GroupExecution = {readonly plan: GroupPlan};
 
-/** Holds a group to cluster and records before any of it is run, so that what moved meanwhile stops all of it, and not the half. */
+/** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
 const holdAll = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
 	if (plan.unavailable !== null) {
-		return fail('read-only', plan.unavailable.message, 'Start without --read-only and --from to run it.');
+		return fail('read-only', plan.unavailable.message, 'Run again without --read-only and --from to apply the plan.');
 	}
 
 	if (plan.verdict === 'stop') {
-		return fail('plan-stopped', 'The rehearsal says stop. Nothing was run.');
+		return fail('plan-stopped', 'Preflight checks failed. Nothing was run.');
 	}
 
 	for (const member of leftIn(plan)) {
@@ -42,7 +41,7 @@ const holdAll = async (session: Session, plan: GroupPlan, signal: AbortSignal): 
 	return signal.aborted ? fail('interrupted', 'Interrupted before anything was run.') : ok(null);
 };
 
-/** Writes down which releases are one decision, before the first of them is begun. */
+/** Records the group's members in the journal before any of them runs. */
 const begin = async (session: Session, plan: GroupPlan): Promise<Result<null>> => {
 	await askPerson(session);
 	for (const member of plan.members) {
@@ -60,10 +59,9 @@ const begin = async (session: Session, plan: GroupPlan): Promise<Result<null>> =
 type Run = AsyncGenerator<Step<GroupOutcome>, GroupOutcome, void>;
 
 /**
-Does one release of a group, unless one that it comes after was not done.
-
-@yields Progress, and the group so far.
-*/
+ * Runs one release of the group, unless a release that must precede it did not succeed.
+ * @yields Progress and the group's partial outcome.
+ */
 async function * runMember(session: Session, before: GroupOutcome, member: GroupMember, stop: AbortSignal): Run {
 	const {release} = member;
 	const blocked = blockOf(member, before);
@@ -91,16 +89,15 @@ async function * runMember(session: Session, before: GroupOutcome, member: Group
 }
 
 /**
-Runs a group: one release after the other in the order of its plan, each as if it were alone. A release that was not done blocks those that come after it; others are gone on with.
-
-All of it is held to cluster and records before the first is begun, and each release once more, in full, before its own. Aborting the signal stops it between two releases, never within one: what runs is let come to its end. Running the same group again goes on with what is left.
-
-Problems: `moved`, `plan-stopped`, `read-only`, `state-unwritable` (nothing was run), `action-failed` where one failed, `interrupted` where it was stopped, and any other that kept a release from being run. The last partial value before a Problem says what became of each.
-
-@yields Progress, and the group so far.
-*/
+ * Runs each release's plan in order. A failed release blocks those that must follow it; the others continue. All plans
+ * are verified up front, and each again before it runs.
+ * Aborting lets the current release finish and skips the rest. Running the same group again resumes it.
+ * Errors: `moved`, `plan-stopped`, `read-only`, `state-unwritable` (nothing was run), `action-failed`, `interrupted`,
+ * or the error that prevented a release from running.
+ * @yields Progress and partial outcomes. The last one before an error has the state of every release.
+ */
 export async function * executeGroup(session: Session, {plan}: GroupExecution, signal: AbortSignal): Steps<GroupOutcome> {
-	yield doing('looking whether anything moved');
+	yield doing('checking for changes since planning');
 	const held = await holdAll(session, plan, signal);
 	const begun = held.ok ? await begin(session, plan) : held;
 	if (!begun.ok) {
@@ -112,7 +109,7 @@ export async function * executeGroup(session: Session, {plan}: GroupExecution, s
 	for (const member of leftIn(plan)) {
 		const {release} = member;
 		outcome = isOver || signal.aborted
-			? withMember(outcome, release, {state: 'not-run', why: isOver ? 'another could not be run' : 'the group was stopped before it'})
+			? withMember(outcome, release, {state: 'not-run', why: isOver ? 'an earlier release could not be run' : 'the group was interrupted before this release'})
 			: yield * runMember(session, outcome, member, signal);
 		outcome = {...outcome, stopping: signal.aborted};
 		const ended = outcome.members.find(one => one.release === release)!;

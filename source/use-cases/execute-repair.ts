@@ -10,14 +10,9 @@ import {loadHistoryOrNone} from './load-history.ts';
 import {savedLogs} from './repair/saved-logs.ts';
 import {repairSource} from './writes/repair-source.ts';
 
-/** A plan as it was shown and confirmed, and the choice that it was made for. */
+/** A confirmed repair plan and the options needed to rebuild it. */
 export type RepairExecution = {readonly plan: Plan; readonly choice: RepairChoice};
 
-/**
-Runs the plan of a repair: see `executeWrites`.
-
-@yields Progress, and the outcome so far.
-*/
 export async function * executeRepair(session: Session, {plan, choice}: RepairExecution, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;
 	const acknowledge = acknowledgedCodes(plan);
@@ -26,7 +21,7 @@ export async function * executeRepair(session: Session, {plan, choice}: RepairEx
 		return loaded;
 	}
 
-	// Each record is held to the plan's state before it is written, so that this history is the plan's
+	// Reloading the history is safe because each record is verified against the plan before it is written.
 	const source = repairSource({history: loaded.value, now: session.clock.now(), maxBytes: session.maxDecodedBytes});
 	return yield * executeWrites(session, {
 		plan,

@@ -8,14 +8,12 @@ import type {Steps} from '../ports/step.ts';
 import {executeHelm} from './helm-run/execute-helm.ts';
 import {rehearseRollback} from './rehearse-rollback.ts';
 
-/** What is to be run: a plan as it was shown and confirmed. */
 export type ExecutionInput = {readonly plan: RollbackPlan};
 
 /**
-Runs a rollback's plan: see `executeHelm`. It is made anew first, with the same target, acknowledgements and flags.
-
-@yields Progress, and the outcome so far.
-*/
+ * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same target, acknowledgements and
+ * flags.
+ */
 export async function * executeRollback(session: Session, {plan}: ExecutionInput, signal: AbortSignal): Steps<RollbackOutcome> {
 	const {release: {namespace, name}, to, policy} = plan;
 	const acknowledge = acknowledgedCodes(plan);

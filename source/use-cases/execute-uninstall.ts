@@ -12,10 +12,9 @@ import {lookForLeft} from './uninstall/look-for-left.ts';
 import {plannedChanges} from './writes/write-source.ts';
 
 /**
-Runs an uninstall's plan: see `executeHelm`. It is made anew first, with the same choices and acknowledgements. When Helm has ended, what was to go is looked for until it is gone, a minute at most.
-
-@yields Progress, and the outcome so far.
-*/
+ * Runs a confirmed uninstall after checking that the plan is still current. Once Helm exits, waits up to a minute for
+ * the resources to be deleted.
+ */
 export async function * executeUninstall(session: Session, {plan}: {readonly plan: UninstallPlan}, signal: AbortSignal): Steps<UninstallOutcome> {
 	const {release: {namespace, name}, keepHistory, policy} = plan;
 	const acknowledge = acknowledgedCodes(plan);
@@ -35,11 +34,7 @@ export async function * executeUninstall(session: Session, {plan}: {readonly pla
 	}, signal);
 }
 
-/**
-Takes back an uninstall that did not end: see `executeWrites`.
-
-@yields Progress, and the outcome so far.
-*/
+/** Reverts an incomplete uninstall by editing the release record. */
 export async function * executeBringBack(session: Session, {plan}: {readonly plan: BringBackPlan}, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;
 	const acknowledge = acknowledgedCodes(plan);

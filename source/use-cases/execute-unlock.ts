@@ -8,14 +8,8 @@ import {executeWrites} from './execute-writes.ts';
 import {rehearseUnlock} from './rehearse-unlock.ts';
 import {plannedChanges} from './writes/write-source.ts';
 
-/** A plan as it was shown and confirmed, and the way that it goes. */
 export type UnlockExecution = {readonly plan: Plan; readonly way: UnlockWay};
 
-/**
-Runs the plan of an unlock: see `executeWrites`.
-
-@yields Progress, and the outcome so far.
-*/
 export async function * executeUnlock(session: Session, {plan, way}: UnlockExecution, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;
 	const acknowledge = acknowledgedCodes(plan);

@@ -25,31 +25,27 @@ import {holdTargets, readTargets} from './writes/read-targets.ts';
 import {movedBeside, runWrites, type Written} from './writes/run-writes.ts';
 import type {WriteSource} from './writes/write-source.ts';
 
-/** A plan as it was shown and confirmed, how to make it anew, and where its content comes from. */
+/** A confirmed plan, a function that rebuilds it, and the source of the record content to write. */
 export type WritesInput = Confirmed & {
 	readonly source: WriteSource;
-	/** What else is saved before the first write, beside records and objects; its Problem ends the plan with nothing done. */
+	/** Returns extra files to include in the backup. An error aborts the plan before the first write. */
 	readonly beside?: (plan: Plan) => Promise<Result<readonly BackupFile[]>>;
 };
 
 const runnable = ({writer, world, readOnly}: Session, {verdict, reasons, unavailable}: Plan): Result<LedgerWriter> => {
 	if (readOnly || world === 'folder' || unavailable !== null || writer === null) {
-		return fail('read-only', unavailable?.message ?? 'This session is read-only: the plan is shown and not run.', 'Start without --read-only and --from to run it.');
+		return fail('read-only', unavailable?.message ?? 'Cannot apply the plan in read-only mode.', 'Run again without --read-only and --from to apply the plan.');
 	}
 
-	return verdict === 'go' ? ok(writer) : fail('plan-stopped', `The plan says stop: ${standingReasons({reasons}).map(({code}) => code).join(', ')}.`);
+	return verdict === 'go' ? ok(writer) : fail('plan-stopped', `The plan is blocked: ${standingReasons({reasons}).map(({code}) => code).join(', ')}.`);
 };
 
-/** What a problem on the way is told with: what was done before it, and how to take that back. */
+/** If any writes completed before the error, lists them in the message and suggests the undo command. */
 const stoppedBy = ({code, message, hint}: Problem, outcome: WriteOutcome): Problem => outcome.written.length === 0
 	? {code, message, hint}
-	: {code: 'action-failed', message: [message, ...writesStopped(outcome)].join('\n'), hint: outcome.backupId === null ? hint : `\`helm-triage undo ${outcome.backupId}\` puts back what was written.`};
+	: {code: 'action-failed', message: [message, ...writesStopped(outcome)].join('\n'), hint: outcome.backupId === null ? hint : `Run \`helm-triage undo ${outcome.backupId}\` to revert the completed writes.`};
 
-/**
-Reads records and written objects again.
-
-@yields The outcome so far.
-*/
+/** Reads back the release records and the modified resources. */
 async function * check(session: Session, outcome: WriteOutcome): AsyncGenerator<Step<WriteOutcome>, WriteOutcome, void> {
 	yield {kind: 'partial', value: {...outcome, phase: 'check'}};
 	const {signal} = new AbortController();
@@ -63,9 +59,9 @@ async function * check(session: Session, outcome: WriteOutcome): AsyncGenerator<
 	};
 }
 
-/** After writes that went wrong: what records and objects say of them, or that somebody else has written since. */
+/** If no write failed, the missing changes must have been overwritten by another client. */
 const endedBadly = ({plan, ...outcome}: WriteOutcome, problem: Problem | null, missing: readonly string[]): Problem => problem === null
-	? fail('action-failed', `The API server confirmed the writes, and what was written says otherwise: ${missing.join(', ')}. Somebody else has written since.`, `Look at \`helm-triage history ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`).problem
+	? fail('action-failed', `The API server accepted the writes, but another client has since overwritten them: ${missing.join(', ')}.`, `Check \`helm-triage history ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`).problem
 	: stoppedBy(problem, {plan, ...outcome});
 
 /** The record of an upgrade that began between our last write and the check, if nothing else changed. */
@@ -81,11 +77,7 @@ const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: Written['pinned']):
 	return isLater && movedRecords(pinned, pinRecords(after).filter(record => record.name !== name)).length === 0 ? name : null;
 };
 
-/**
-Looks at what the writes came to, by the records and by what else moved meanwhile.
-
-@yields The outcome so far.
-*/
+/** Checks that every write took effect, detects concurrent writes, and records any failure in the journal. */
 async function * settle(session: Session, {outcome: wrote, pinned, problem}: Written): AsyncGenerator<Step<WriteOutcome>, Result<WriteOutcome>, void> {
 	const {plan} = wrote;
 	const beside = await movedBeside(session, wrote, pinned);
@@ -99,29 +91,25 @@ async function * settle(session: Session, {outcome: wrote, pinned, problem}: Wri
 	yield {kind: 'partial', value: {...checked, phase: 'done', facts: writesStopped(checked)}};
 	const failure = endedBadly(checked, problem, missing);
 	const details = [...problemDetails(failure), ...checked.strangers.map(({what}) => what)];
-	await writeJournal(session, plan, {step: null, result: 'failed', reason: problem?.code ?? `not as written: ${missing.join(', ')}`, details});
+	await writeJournal(session, plan, {step: null, result: 'failed', reason: problem?.code ?? `changes missing after write: ${missing.join(', ')}`, details});
 	return {ok: false, problem: failure};
 }
 
-/**
-Watches the records for a late write of the old client, and ends the plan.
-
-@yields The outcome so far.
-*/
+/** Watches for late writes by the client that held the lock, then records the final outcome in the journal. */
 async function * watchAndEnd(session: Session, checked: WriteOutcome, deploying: string | null, signal: AbortSignal): AsyncGenerator<Step<WriteOutcome>, Result<WriteOutcome>, void> {
 	const {plan} = checked;
 	const concurrent = deploying === null ? checked.strangers : [];
 	const {outcome: watched, late} = yield * watch(session, {...checked, strangers: concurrent}, signal, deploying);
 	const facts = writesDone(watched);
 	const conflicts = [...concurrent, ...late];
-	const problem = conflicts.length === 0 ? null : lateWriteProblem(plan, 'The records were written', conflicts);
+	const problem = conflicts.length === 0 ? null : lateWriteProblem(plan, 'The release records were updated', conflicts);
 	const noted = await writeJournal(session, plan, {
 		step: null,
 		result: problem === null ? 'succeeded' : 'late write',
 		reason: summarizeWatch(watched, session),
 		details: problem === null ? facts : [...problemDetails(problem), ...facts],
 	});
-	const outcome: WriteOutcome = {...watched, phase: 'done', facts: noted.ok ? facts : [...facts, `The journal does not say so: ${noted.problem.message}`]};
+	const outcome: WriteOutcome = {...watched, phase: 'done', facts: noted.ok ? facts : [...facts, `The outcome could not be added to the journal: ${noted.problem.message}`]};
 	if (problem !== null) {
 		yield {kind: 'partial', value: outcome};
 		return {ok: false, problem};
@@ -131,14 +119,14 @@ async function * watchAndEnd(session: Session, checked: WriteOutcome, deploying:
 }
 
 /**
-Runs a plan of our own writes: holds it to cluster, records and live objects, saves every record and every object that is written, writes one after the other, checks the result, and after an action on a lock watches the records for a minute.
-
-Aborting the signal before the first write ends it with nothing done; it never ends it between two writes, and skips the watch after them.
-
-Problems: `moved` (nothing was written), `read-only`, `plan-stopped`, `state-unwritable`, `interrupted`, `action-failed` (something was written, and what came after it was not), and those of reading and writing.
-
-@yields Progress, and the outcome so far.
-*/
+ * Applies a plan through the Kubernetes API, without Helm. Verifies that the plan is current, backs up the release
+ * records and target resources, applies the writes in order and checks the result. After clearing a lock, watches the
+ * records for a minute.
+ * Aborting before the first write cancels the plan. After that, it only skips the watch.
+ * Errors: `moved` (nothing was written), `read-only`, `plan-stopped`, `state-unwritable`, `interrupted`,
+ * `action-failed` (partially applied) and API errors.
+ * @yields Progress and partial outcomes.
+ */
 export async function * executeWrites(session: Session, input: WritesInput, signal: AbortSignal): Steps<WriteOutcome> {
 	const able = runnable(session, input.plan);
 	if (!able.ok) {
@@ -151,7 +139,7 @@ export async function * executeWrites(session: Session, input: WritesInput, sign
 		return held;
 	}
 
-	// The same decision, by the live objects as they are now: controllers write their status all the time.
+	// Use the rebuilt steps, because controllers may have updated resource status since the plan was confirmed.
 	const plan: Plan = {...input.plan, steps: held.value.steps, objects: held.value.objects};
 	const before = yield * loadHistoryOrNone(session, plan.release, signal);
 	if (!before.ok) {
@@ -193,7 +181,7 @@ export async function * executeWrites(session: Session, input: WritesInput, sign
 	const backedUp = saved.ok ? await writeJournal(session, plan, {step: 'backup', result: 'done', reason: saved.value.folder}) : saved;
 	if (!saved.ok || !backedUp.ok || signal.aborted) {
 		const failure = backedUp.ok ? fail('interrupted', 'Interrupted before the first write. Nothing was written.') : backedUp;
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: signal.aborted ? 'interrupted' : 'the backup', details: problemDetails(failure.problem)});
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: signal.aborted ? 'interrupted' : 'backup failed', details: problemDetails(failure.problem)});
 		return failure;
 	}
 

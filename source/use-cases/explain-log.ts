@@ -6,18 +6,17 @@ import {textOfInput} from '../core/record/input-text.ts';
 import type {Steps} from '../ports/step.ts';
 import type {LocalSession} from './decode-file.ts';
 
-/** Bytes of a log that are read at most; a whole night of a CI runner is smaller. */
+/** Large enough for a full night of CI runner output. */
 export const logLimit = 64 * 1024 * 1024;
 
-/** Milliseconds after which the rest of the program gets its turn. */
+/** How long to parse before yielding to the event loop. */
 const slice = 8;
 
-/** Characters of a log that are searched for secrets at once. */
 const part = 256 * 1024;
 
-const cutIt = (call: string): string => `Give a part of it: \`tail -n 100000 FILE | helm-triage ${call}\`.`;
+const cutIt = (call: string): string => `Pass only the end of the log: \`tail -n 100000 FILE | helm-triage ${call}\`.`;
 
-/** The file of a log, or `-`; `call` is how a hint writes the command that reads one from standard input. */
+/** `path` is a log file or `-`. `call` is the subcommand that error hints suggest for reading standard input. */
 export type LogInput = {readonly path: string; readonly call?: string};
 
 const plain = 'explain -';
@@ -27,10 +26,9 @@ const hintOf = ({code, message}: Problem, call: string): string | null => {
 		return 'Check the path; a dash (-) reads standard input.';
 	}
 
-	return code === 'usage' ? 'Give one file, or a dash (-) for standard input.' : (message.includes('larger than') ? cutIt(call) : null);
+	return code === 'usage' ? 'Specify one file, or a dash (-) for standard input.' : (message.includes('larger than') ? cutIt(call) : null);
 };
 
-/** Says of a file that cannot be read what to do about a log. */
 const asLogProblem = (problem: Problem, call: string): Problem => ({...problem, hint: hintOf(problem, call)});
 
 const textOf = (bytes: Uint8Array, name: string, {path, call = plain}: LogInput): Result<string> => {
@@ -40,7 +38,7 @@ const textOf = (bytes: Uint8Array, name: string, {path, call = plain}: LogInput)
 	}
 
 	const isPacked = hasGzipMagic(bytes);
-	return fail('input-unreadable', `${name} is ${isPacked ? 'compressed' : 'binary'}, not a log.`, isPacked ? `Unpack it first: \`gunzip -c ${path === '-' ? 'FILE' : path} | helm-triage ${call}\`.` : 'Give the text that Helm, a CI runner, Terraform, Argo CD or Flux printed.');
+	return fail('input-unreadable', `${name} is ${isPacked ? 'compressed' : 'binary'}, not a log.`, isPacked ? `Decompress it first: \`gunzip -c ${path === '-' ? 'FILE' : path} | helm-triage ${call}\`.` : 'Provide the text output of Helm, a CI runner, Terraform, Argo CD or Flux.');
 };
 
 const breathe = async (): Promise<void> => new Promise(resolve => {
@@ -48,10 +46,10 @@ const breathe = async (): Promise<void> => new Promise(resolve => {
 });
 
 /**
-Hands the redactor what the log itself tells to be secret, before anything of it leaves: a message can quote what only another line tells to be a secret.
-
-@yields How many characters were searched.
-*/
+ * Registers secrets from the entire log before any of it is printed. An error can quote a value that only another line
+ * identifies as secret.
+ * @yields The number of characters scanned.
+ */
 async function * learnSecrets({redactor}: LocalSession, text: string, signal: AbortSignal): AsyncGenerator<number, void, void> {
 	for (let at = 0; at < text.length && !signal.aborted; at += part) {
 		const log = text.slice(at, at + part);
@@ -66,12 +64,10 @@ async function * learnSecrets({redactor}: LocalSession, text: string, signal: Ab
 }
 
 /**
-Explains the log in a file, or on standard input for `-`. No cluster is asked.
-
-Problems: `not-found`; `input-unreadable` for a binary or compressed file, one over the limit, or one that may not be read; `usage` for a folder; `interrupted`.
-
-@yields Progress alone.
-*/
+ * Explains a log file (`-` for standard input) without contacting a cluster.
+ * Errors: `not-found`, `usage` for a directory, `interrupted`, and `input-unreadable` for a binary, compressed,
+ * oversized or inaccessible file.
+ */
 export async function * explainLogFile(session: LocalSession, input: LogInput, signal: AbortSignal): Steps<ExplainedLog> {
 	const {path, call = plain} = input;
 	const name = path === '-' ? 'standard input' : path;
@@ -91,20 +87,20 @@ export async function * explainLogFile(session: LocalSession, input: LogInput, s
 		const step = steps.next();
 		if (step.done === true) {
 			for await (const at of learnSecrets(session, step.value.findings.length === 0 ? '' : text.value, signal)) {
-				yield {kind: 'progress', what: `looking for secrets in ${name}`, done: at, total: text.value.length};
+				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: at, total: text.value.length};
 			}
 
-			return signal.aborted ? fail('interrupted', `Explaining ${name} was interrupted.`) : ok(step.value);
+			return signal.aborted ? fail('interrupted', `Interrupted while analyzing ${name}.`) : ok(step.value);
 		}
 
 		if (performance.now() - began < slice) {
 			continue;
 		}
 
-		yield {kind: 'progress', what: `explaining line ${step.value} of ${name}`, done: 0, total: null};
+		yield {kind: 'progress', what: `analyzing line ${step.value} of ${name}`, done: 0, total: null};
 		await breathe();
 		if (signal.aborted) {
-			return fail('interrupted', `Explaining ${name} was interrupted.`);
+			return fail('interrupted', `Interrupted while analyzing ${name}.`);
 		}
 
 		began = performance.now();

@@ -9,15 +9,15 @@ import type {Session} from '../ports/session.ts';
 import type {Step} from '../ports/step.ts';
 import {inside} from './progress.ts';
 
-/** A release as somebody names it; without a namespace it is looked for where the session stands. */
+/** A release as the user specified it. A null namespace means the current namespace. */
 export type ReleaseQuery = {
 	readonly namespace: string | null;
 	readonly name: string;
 };
 
-/** The metadata of one release's records, of one namespace and one kind of storage. */
+/** Metadata of a release's records, from a single namespace and storage driver. */
 export type FoundRelease = {
-	/** Null for records of a dump that namespaces were taken out of: only their bodies know it. */
+	/** Null if namespaces were stripped from a dump. Only the decoded payload has the namespace then. */
 	readonly namespace: string | null;
 	readonly objects: readonly StoredObject[];
 	readonly listing: LedgerListing;
@@ -30,42 +30,43 @@ async function * lookIn({store}: Looking, namespace: string | null, name: string
 	return listed.ok ? ok({...listed.value, objects: listed.value.objects.filter(object => belongsTo(object, name))}) : listed;
 }
 
-/** One kind of storage: the session's, else Secrets where there are some, as Helm's default. A dump may hold both. */
+/**
+ * A dump can contain both Secrets and ConfigMaps. Unless a driver is specified, prefers Secrets, which are Helm's
+ * default.
+ */
 const ofOneDriver = (objects: readonly StoredObject[], wanted: Looking['driver']): readonly StoredObject[] => {
 	const driver = wanted ?? (objects.some(object => object.driver === 'secret') ? 'secret' : objects[0]?.driver);
 	return objects.filter(object => object.driver === driver);
 };
 
-/** Namespaces that a hint names; the rest is counted. */
 const shownPlaces = 5;
 
 const noneHint = (world: Looking['world'], namespace: string): string => world === 'folder'
-	? `helm-triage list names all that it holds. Helm keeps records as Secrets or ConfigMaps, which kubectl get all leaves out: kubectl get secrets -l owner=helm -n ${namespace} -o yaml.`
-	: 'helm-triage list names all releases. Helm\'s records may also be kept as another kind: see --driver.';
+	? `Run helm-triage list to see the releases in this input. kubectl get all omits the Secrets and ConfigMaps that store releases; export them with: kubectl get secrets -l owner=helm -n ${namespace} -o yaml.`
+	: 'Run helm-triage list to see all releases. If the release uses another storage driver, set --driver.';
 
 const nowhere = ({name, namespace, world}: {readonly name: string; readonly namespace: string; readonly world: Looking['world']}, elsewhere: Result<LedgerListing>, places: readonly string[]): ReturnType<typeof fail> => {
 	if (places.length > 0) {
 		const named = places.length > shownPlaces ? [...places.slice(0, shownPlaces), `${places.length - shownPlaces} more`] : places;
-		return fail('not-found', `There is no release ${name} in namespace ${namespace}.`, `${places.length === 1 ? 'Namespace' : 'Namespaces'} ${joinAnd(named)} ${places.length === 1 ? 'has' : 'have'} one of this name: write ${places[0]}/${name}.`);
+		return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, `${places.length === 1 ? 'Namespace' : 'Namespaces'} ${joinAnd(named)} ${places.length === 1 ? 'has' : 'have'} a release with this name. Use ${places[0]}/${name}.`);
 	}
 
 	if (elsewhere.ok && elsewhere.value.narrowedTo === null && elsewhere.value.unread.length === 0) {
-		return fail('not-found', `There is no release ${name}, in namespace ${namespace} or any other.`, noneHint(world, namespace));
+		return fail('not-found', `Release ${name} not found in namespace ${namespace} or any other namespace.`, noneHint(world, namespace));
 	}
 
 	const [unread] = elsewhere.ok ? elsewhere.value.unread : [elsewhere.problem];
-	return fail('not-found', `There is no release ${name} in namespace ${namespace}.`, world === 'folder' && unread !== undefined
-		? `Not all files could be read, so it may be in one of them. ${unread.message}`
-		: 'Not all namespaces could be read, so it may be in another one: name it with -n, or as NAMESPACE/NAME.');
+	return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, world === 'folder' && unread !== undefined
+		? `The release may be in a file that could not be read. ${unread.message}`
+		: 'Some namespaces could not be searched. Specify the namespace with -n or as NAMESPACE/NAME.');
 };
 
 /**
-Finds the records of the release that somebody named, by metadata alone.
-
-Without a namespace it is looked for in that of the context; in a folder, which has no context, also wherever one namespace alone has it. With one it is, in a folder, also among records that name none. Problems: those of listing; `not-found`, which names the namespaces that do have one of this name.
-
-@yields The progress of listing.
-*/
+ * Finds a release's records by metadata, defaulting to the kube context's namespace.
+ * In a dump, a query without a namespace also matches a release that exists in exactly one namespace, and a query with
+ * a namespace also matches records that have none.
+ * Errors: list errors, or `not-found` with the namespaces that do have the release.
+ */
 export async function * findRelease(session: Looking, {namespace, name}: ReleaseQuery, signal: AbortSignal): AsyncGenerator<Step<never>, Result<FoundRelease>, void> {
 	const wanted = namespace ?? session.place.namespace;
 	const here = yield * lookIn(session, wanted, name, signal);
@@ -84,7 +85,7 @@ export async function * findRelease(session: Looking, {namespace, name}: Release
 
 	const anywhere = yield * lookIn(session, null, name, signal);
 	if (signal.aborted) {
-		return fail('interrupted', `Looking for ${name} was interrupted.`);
+		return fail('interrupted', `Interrupted while searching for release ${name}.`);
 	}
 
 	const objects = anywhere.ok ? anywhere.value.objects : [];

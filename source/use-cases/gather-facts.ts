@@ -23,26 +23,25 @@ const helmHere = async ({helm}: Asking, signal: AbortSignal): Promise<Known<Helm
 	return found.ok ? known(found.value) : {known: false, why: 'failed'};
 };
 
-/** What is known beyond the release's own records and objects. */
+/** Facts from a user-supplied log and from other releases with the same name. */
 export type ToldFacts = Pick<Facts, 'log' | 'elsewhere'>;
 
-/** What was seen of the client of a lock. */
+/** Evidence about whether the Helm client that holds the lock is still running. */
 export type ClientFacts = Pick<Facts, 'samples' | 'runners' | 'ownRun'>;
 
-/** Where there is no lock, or nobody looked for its client. */
 export const noClient: ClientFacts = {samples: notAsked, runners: notAsked, ownRun: notAsked};
 
-/** Where nobody gave a log along, and nothing asked for records elsewhere. */
 export const nothingTold: ToldFacts = {log: notAsked, elsewhere: notAsked};
 
-/** What was read before, each part as far as somebody asked for it. */
+/** Facts that the caller has already collected. */
 export type Gathered = {readonly live?: LiveFacts; readonly around?: AroundFacts; readonly remains?: Facts['remains']; readonly told?: ToldFacts; readonly client?: ClientFacts};
 
 /**
-The facts that the runbook judges a release by: its history, its live objects where somebody read them, its lock by the server's time and by what is live, who owns it, which Helm is here, and what a log told.
-
-What nobody read is `not-asked`, so that no row takes it for absent. A folder has no cluster that a command could name.
-*/
+ * Assembles the input to the runbook rules: history, live resources, lock state, owners, the local Helm version and log
+ * findings.
+ * Anything that was not collected is `not-asked`, so that rules do not mistake it for absent. `target` is null for a
+ * dump, because there is no cluster to run commands against.
+ */
 export const gatherFacts = async (session: Asking, loaded: LoadedHistory, signal: AbortSignal, gathered: Gathered = {}): Promise<Facts> => {
 	const {live = nothingLive, around = nothingAround, remains = notAsked, told = nothingTold, client = noClient} = gathered;
 	const {makers, ...parts} = around;

@@ -2,7 +2,7 @@ import type {ClusterIdentity} from '../core/helm/cluster-identity.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 
-/** The cluster as it is now, for a release's namespace. In a folder it is what the records say of it. */
+/** Without a cluster connection, falls back to the session's context and server, with no UID. */
 export const identify = async ({cluster, place}: Session, namespace: string, signal: AbortSignal): Promise<Result<ClusterIdentity>> => {
 	if (cluster === null) {
 		return ok({context: place.context, server: place.server, namespace, uid: null});

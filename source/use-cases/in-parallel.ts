@@ -1,12 +1,10 @@
 import pLimit from 'p-limit';
 
 /**
-Works on items, so many at a time, and keeps the results in the order of the items.
-
-Stops starting new ones when `isOver` says so of a result; the items that were not begun have none then. The work must not reject: expected failures are values.
-
-@yields The number of results collected so far.
-*/
+ * Maps items with limited concurrency, preserving order. Once `shouldStop` returns true for a result, items that have
+ * not started map to null. `mapper` must return expected failures rather than reject.
+ * @yields The number of results collected so far.
+ */
 export async function * inParallel<In, Out>(
 	items: readonly In[],
 	limit: number,

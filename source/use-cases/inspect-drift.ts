@@ -9,34 +9,28 @@ import {lookOnce, type Look} from './look-once.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
 import {inside} from './progress.ts';
 
-/** Which release is compared, and how. */
 export type DriftQuery = ReleaseQuery & {
-	/** Null takes the revision that Helm takes for deployed, else its last. */
+	/** Null selects the deployed revision, or the latest if none is deployed. */
 	readonly revision: number | null;
-	/** By a server-side dry run of Helm's apply, in place of a comparison here. */
+	/** Uses a server-side dry run instead of a local comparison. */
 	readonly server: boolean;
 };
 
 /**
-Compares a stored manifest with live objects: what differs, who did it, what the next writes do to it, and how the objects do.
-
-Problems: those of reading the history; `record-fault` and `not-found` for the revision; `usage` where there are no live objects to read, or no server to ask; `forbidden` with the missing verb where `--server` may not patch; `unreachable` and the like from the cluster.
-
-@yields Progress.
-*/
+ * Compares a stored manifest with live resources. Reports the differences, their field managers, the effect of the next
+ * upgrade or rollback, and resource health.
+ * Errors: `record-fault` or `not-found` for the revision, `usage` without live resources or an API server, `forbidden`
+ * if `--server` lacks the patch permission, and read errors.
+ */
 export async function * inspectDrift(session: Session, query: DriftQuery, signal: AbortSignal): Steps<DriftReport> {
 	const loaded = yield * inside(loadHistory(session, query, signal));
 	return loaded.ok ? yield * driftOfHistory(lookOnce(session), loaded.value, query, signal) : loaded;
 }
 
-/**
-The same for a release whose history was read already.
-
-@yields Progress.
-*/
+/** Like `inspectDrift`, for a history that is already loaded. */
 export async function * driftOfHistory(look: Look, {history}: Pick<LoadedHistory, 'history'>, {revision, server}: Pick<DriftQuery, 'revision' | 'server'>, signal: AbortSignal): Steps<DriftReport> {
 	if (look.cluster === null) {
-		return fail('usage', 'There are no live objects here to compare with.', 'Name a folder that holds them beside the records, as kubectl get -o yaml writes them, or a cluster.');
+		return fail('usage', 'Cannot check drift: the input has no live resources.', 'Connect to a cluster, or use a directory with both the release records and the resources from kubectl get -o yaml.');
 	}
 
 	const chosen = chooseRevision(history, revision);
@@ -45,5 +39,5 @@ export async function * driftOfHistory(look: Look, {history}: Pick<LoadedHistory
 	}
 
 	const report = yield * compareRelease({...look, cluster: look.cluster}, {history, chosen: chosen.value, server}, signal);
-	return signal.aborted ? fail('interrupted', 'Comparing with live objects was interrupted.') : (report.ok ? ok(report.value) : report);
+	return signal.aborted ? fail('interrupted', 'The drift check was interrupted.') : (report.ok ? ok(report.value) : report);
 }

@@ -13,7 +13,7 @@ import {createTeacher} from './health/teach.ts';
 import type {Unread} from './unread.ts';
 import {inside} from './progress.ts';
 
-/** The health of each object by its address, and what the verdicts do not rest on. */
+/** Health by resource address, and the data that could not be read. */
 export type InspectedHealth = {
 	readonly health: ReadonlyMap<string, Health>;
 	readonly unread: readonly Unread[];
@@ -23,7 +23,7 @@ type Asking = Pick<Session, 'cluster' | 'clock' | 'redactor'>;
 
 const nothingRead: Omit<Neighbours, 'now'> = {pods: null, between: [], warnings: [], classes: null};
 
-/** Where an object really is: what it says itself goes before where it was looked for. */
+/** The live resource's own namespace takes precedence over the one used to look it up. */
 const namespaceOf = ({namespace, live}: HealthTarget): string | null => isApiObject(live) ? filledTextAt(objectAt(live, 'metadata'), 'namespace') ?? namespace : namespace;
 
 type Judged = {readonly target: HealthTarget; readonly judged: JudgedObject};
@@ -49,12 +49,12 @@ const judgeAll = async (redactor: Session['redactor'], objects: readonly HealthT
 };
 
 /**
-Says of each live object whether it does its work and why not, with the pods behind it, the warnings about it, and the last lines of the worst containers' logs.
-
-Pods, ReplicaSets, Jobs and warning events of each namespace are read once, and only where an object needs them. What may not be read, or is not in a folder, is named in `unread`, and the verdicts rest on the objects alone there. Texts are raw, and the redactor has learned what they hold. Problem: `interrupted`.
-
-@yields Progress.
-*/
+ * Evaluates the health of each live resource, with its pods, warning events and log tails from the least healthy
+ * containers.
+ * Pods, ReplicaSets, Jobs and events are listed at most once per namespace. If they are unavailable, that is reported
+ * and health is based on the resource alone. Text is returned unredacted, with its secrets registered with the
+ * redactor. Errors: `interrupted`.
+ */
 export async function * inspectHealth({cluster, clock, redactor}: Asking, objects: readonly HealthTarget[], signal: AbortSignal): Steps<InspectedHealth> {
 	const now = clock.now();
 	const read = cluster === null ? null : yield * inside(readNeighbours(cluster, neighbourQueries(objects, namespaceOf), now, signal));
@@ -62,7 +62,7 @@ export async function * inspectHealth({cluster, clock, redactor}: Asking, object
 		return read;
 	}
 
-	const around = read?.value ?? {of: () => ({...nothingRead, now}), unread: [{what: 'pods, events and logs: there is no cluster to ask', verb: null}]};
+	const around = read?.value ?? {of: () => ({...nothingRead, now}), unread: [{what: 'pods, events and logs: no cluster connection', verb: null}]};
 	const all = await judgeAll(redactor, objects, around, signal);
 	const candidates = all
 		.filter(({judged: {status, pods}}) => status !== 'ready' || pods?.[0]?.status === 'ready')
@@ -70,7 +70,7 @@ export async function * inspectHealth({cluster, clock, redactor}: Asking, object
 	yield {kind: 'progress', what: 'reading logs', done: 0, total: null};
 	const {logs, unread} = cluster === null ? {logs: [], unread: []} : await readLogs({cluster, redactor}, candidates, signal);
 	if (signal.aborted) {
-		return fail('interrupted', 'Reading what is behind the objects was interrupted.');
+		return fail('interrupted', 'The health check was interrupted.');
 	}
 
 	return ok({

@@ -8,24 +8,23 @@ import type {Step, Steps} from '../ports/step.ts';
 import {asKnown, readRecords} from './read-records.ts';
 
 export type ListInput = {
-	/** Null for all namespaces that may be read. */
+	/** Null lists all accessible namespaces. */
 	readonly namespace: string | null;
-	/** Also reads the newest record of each release and holds it against its labels. */
+	/** Also decodes the latest record of each release and verifies it against its labels. */
 	readonly check: boolean;
 };
 
-/** All releases, worst first, and what the listing could not look at. */
+/** Releases sorted by severity, and the underlying listing with any read errors. */
 export type ListedReleases = {
 	readonly rows: readonly ReleaseRow[];
 	readonly listing: LedgerListing;
 };
 
-/** Newest bodies that are read at the same time. */
 const limit = 16;
 
 const listed = (session: Session, listing: LedgerListing, records: readonly LedgerRecord[]): ListedReleases => {
 	const rows = groupReleases(records, {now: listing.serverTime, nowIsFloor: listing.serverTimeIsFloor, staleAfter: session.staleAfter});
-	// A Secret may hold the very name of a release or namespace; in a command that name must stay.
+	// A Secret value can equal a release or namespace name. Redacting that name would break suggested commands.
 	for (const name of new Set(rows.flatMap(row => [row.name, row.namespace ?? row.name]))) {
 		session.redactor.keep(name);
 	}
@@ -34,12 +33,10 @@ const listed = (session: Session, listing: LedgerListing, records: readonly Ledg
 };
 
 /**
-Lists the releases from the metadata of their records, worst first. Bodies that this session read before count; with `check` the newest body of each release is read.
-
-The first partial value may lack superseded records, as the store gives them. Problems: those of listing and, with `check`, of reading; a body that may not be read is told in `unread`.
-
-@yields Progress, and rows as soon as there are some.
-*/
+ * Lists releases from record metadata and cached payloads, most severe first. With `check`, also reads the latest
+ * payload of each release; a denied read is reported in the listing and does not fail the call.
+ * @yields Progress and partial lists. The first list may omit superseded records.
+ */
 export async function * listReleases(session: Session, {namespace, check}: ListInput, signal: AbortSignal): Steps<ListedReleases> {
 	const known = (listing: LedgerListing): ListedReleases => listed(session, listing, listing.objects.map(object => asKnown(session, object)));
 	const steps = session.store.list({namespace, name: null}, signal);
@@ -65,12 +62,9 @@ export async function * listReleases(session: Session, {namespace, check}: ListI
 }
 
 /**
-Reads the newest body of every release.
-
-A body can say a lower revision than its label, so that another record turns out to be the newest: then that one is read too.
-
-@yields Progress.
-*/
+ * Reads the latest payload of every release. If a payload has a lower revision than its label, another record may
+ * become the latest, and is read too.
+ */
 async function * checked(session: Session, listing: LedgerListing, signal: AbortSignal): AsyncGenerator<Step<never>, Result<ListedReleases>, void> {
 	const records = new Map(listing.objects.map(object => [stateKey(object), asKnown(session, object)]));
 	const unread = [...listing.unread];
@@ -82,7 +76,7 @@ async function * checked(session: Session, listing: LedgerListing, signal: Abort
 			return ok(listed(session, {...listing, unread}, records.values().toArray()));
 		}
 
-		const read = yield * readRecords(session, open, {limit, what: 'reading the newest record of each release'}, signal);
+		const read = yield * readRecords(session, open, {limit, what: 'reading the latest record of each release'}, signal);
 		if (!read.ok) {
 			return read;
 		}

@@ -8,25 +8,21 @@ import {findRelease, type FoundRelease, type ReleaseQuery} from './find-release.
 import {inside, type Progress} from './progress.ts';
 import {asKnown, readRecords} from './read-records.ts';
 
-/** A release's history, and what time it is where its records are. */
 export type LoadedHistory = {
 	readonly history: History;
-	/** Milliseconds since the epoch by the server; null where no time is known. */
+	/** The API server's time in epoch milliseconds, or null if unknown. */
 	readonly serverTime: number | null;
-	/** True where that is only a lower bound (a folder). */
+	/** True if `serverTime` is only a lower bound, as it is for a dump. */
 	readonly serverTimeIsFloor: boolean;
 };
 
-/** Bodies of one release that are read at the same time. */
 const limit = 8;
 
 /**
-Reads a release's whole history: the metadata of its records first, then every body.
-
-The partial value is the history as labels tell it. Problems: those of finding and reading it; a body that may not be read leaves the history incomplete and is no problem.
-
-@yields Progress, and the history by its labels.
-*/
+ * Lists a release's records, then reads every payload. A denied payload read leaves the history incomplete but is not
+ * an error.
+ * @yields Progress and a preliminary history built from labels.
+ */
 export async function * loadHistory(session: Session, query: ReleaseQuery, signal: AbortSignal): Steps<LoadedHistory> {
 	const found = yield * findRelease(session, query, signal);
 	if (!found.ok) {
@@ -51,15 +47,11 @@ export async function * loadHistory(session: Session, query: ReleaseQuery, signa
 	const isUnplaced = found.value.namespace === null && query.namespace !== null;
 	const records = isUnplaced ? all.filter(({decoded}) => [null, query.namespace].includes(decoded?.release?.namespace ?? null)) : all;
 	return records.length === 0 && all.length > 0
-		? fail('not-found', `There is no release ${query.name} in namespace ${query.namespace}.`, `The records of this name are of namespace ${joinAnd(namespacesOf(all))} by what they hold.`)
+		? fail('not-found', `Release ${query.name} not found in namespace ${query.namespace}.`, `The release records with this name belong to namespace ${joinAnd(namespacesOf(all))}.`)
 		: ok(loaded(records));
 }
 
-/**
-The history of a release of which it is no problem that it has no record: its only one may have been set aside.
-
-@yields Progress.
-*/
+/** Returns an empty history instead of `not-found`, because an action may have deleted the release's only record. */
 export async function * loadHistoryOrNone(session: Session, reference: ReleaseReference, signal: AbortSignal): AsyncGenerator<Progress, Result<History>, void> {
 	const loaded = yield * inside(loadHistory(session, reference, signal));
 	if (loaded.ok) {
@@ -69,13 +61,16 @@ export async function * loadHistoryOrNone(session: Session, reference: ReleaseRe
 	return loaded.problem.code === 'not-found' ? ok(readHistory(reference, [])) : loaded;
 }
 
-/** The namespaces that bodies say they were installed into, those of the newest records first. */
+/** Lists the distinct namespaces in the decoded payloads, newest revision first. */
 const namespacesOf = (records: readonly LedgerRecord[]): readonly string[] => {
 	const releases = records.flatMap(({decoded}) => decoded?.release ?? []).toSorted((a, b) => (b.version ?? 0) - (a.version ?? 0));
 	return new Set(releases.flatMap(({namespace}) => namespace ?? [])).values().toArray();
 };
 
-/** Dumps are stripped of namespaces: then the newest body tells it, as live objects carry it in their annotations. */
+/**
+ * If namespaces were stripped from a dump, falls back to the one in the latest payload, which matches the ownership
+ * annotations on live resources.
+ */
 const referenceTo = ({namespace: asked, name}: ReleaseQuery, {namespace, objects}: FoundRelease, records: readonly LedgerRecord[]): ReleaseReference => ({
 	namespace: namespace ?? asked ?? namespacesOf(records)[0] ?? null, name, revision: null, driver: objects[0]?.driver ?? 'secret',
 });

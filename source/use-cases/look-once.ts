@@ -17,7 +17,7 @@ const keyOf = (value: object): string => JSON.stringify(Object.entries(value).to
 
 const nameOf = ({apiVersion, kind, namespace, name}: ObjectName): string => [apiVersion, kind, namespace ?? '', name].join('\n');
 
-/** Asks once for each key, whoever comes later. */
+/** Caches the promise for each key, so that concurrent callers share one request. */
 const remembering = <T, K = string>(): ((key: K, ask: () => Promise<T>) => Promise<T>) => {
 	const asked = new Map<K, Promise<T>>();
 	return async (key, ask) => {
@@ -28,10 +28,9 @@ const remembering = <T, K = string>(): ((key: K, ask: () => Promise<T>) => Promi
 };
 
 /**
-The same cluster, where each thing is read once: several manifests are compared with one state of the cluster, and cost it one reading.
-
-For one look at one release; it never reads anything again.
-*/
+ * Caches all reads, so that several manifests are compared against the same cluster state. Entries never expire, so use
+ * it for a single inspection of one release.
+ */
 export const readOnce = (cluster: Cluster): Cluster => {
 	const discovery = remembering<Awaited<ReturnType<Cluster['discover']>>>();
 	const lists = remembering<Awaited<ReturnType<Cluster['list']>>>();
@@ -49,7 +48,7 @@ export const readOnce = (cluster: Cluster): Cluster => {
 			for (const [index, [name]] of fresh.entries()) {
 				objects.set(name, (async () => {
 					const answers = await reading;
-					return answers[index] ?? fail('not-found', 'The cluster gave no answer for it.');
+					return answers[index] ?? fail('not-found', 'The API server returned no result for this resource.');
 				})());
 			}
 
@@ -64,10 +63,9 @@ const findOnce = (helm: HelmRunner): HelmRunner => {
 };
 
 /**
-Begins a look: cluster, Helm and manifests are each read once, whichever part of it asks first.
-
-All of a look ends with one signal: what an abort cut short is never asked for again. It never reads anything anew.
-*/
+ * Creates a session that caches cluster reads, Helm detection and parsed manifests. Aborted reads are cached too, so
+ * all callers must share one abort signal.
+ */
 export const lookOnce = (session: Session): Look => {
 	const documents = remembering<readonly ManifestDocument[]>();
 	const apis = remembering<Facts['apis'], History>();

@@ -3,10 +3,10 @@ import type {ManifestDocument} from '../core/manifest/types.ts';
 import type {Facts} from '../core/runbook/types.ts';
 import type {Session} from '../ports/session.ts';
 
-/** A session for one look at one release: what several parts of it ask for is read once. */
+/** A session that caches reads for a single inspection of one release. */
 export type Look = Session & {
-	/** The documents of a manifest, by its text. */
+	/** Parses a manifest, caching the result by its text. */
 	readonly documents: (manifest: string, signal: AbortSignal) => Promise<readonly ManifestDocument[]>;
-	/** What the API server serves no more of what a history stores; not asked where there is no cluster. */
+	/** Finds APIs in the history that the cluster no longer serves. Returns `not-asked` without a cluster. */
 	readonly apis: (history: History, signal: AbortSignal) => Promise<Facts['apis']>;
 };

@@ -6,31 +6,27 @@ import type {Session} from '../ports/session.ts';
 import type {Step} from '../ports/step.ts';
 import {readDocuments} from './read-documents.ts';
 
-/** An object of a stored manifest, or a document that Helm cannot build. */
+/** A resource in a stored manifest, or a document that Helm cannot build. */
 export type ContainedObject = {
-	/** `Deployment.apps/NAMESPACE/NAME`; null where the document names no object, or leaves the name to the server. */
+	/** For example `Deployment.apps/NAMESPACE/NAME`. Null if the document has no name or uses `generateName`. */
 	readonly address: string | null;
-	/** The template that made it; null where no comment says so. */
+	/** The template path from the `# Source:` comment, if present. */
 	readonly source: string | null;
 	/** One-based line in the manifest. */
 	readonly line: number;
 	readonly faults: readonly ManifestFault[];
 };
 
-/** What a stored manifest holds, in its order. */
 export type ManifestContents = {
 	readonly objects: readonly ContainedObject[];
-	/** Documents with comments or nothing in them, and lists without items. */
+	/** The number of blank documents, comment-only documents and empty lists. */
 	readonly emptyDocuments: number;
 };
 
 /**
-Lists the objects of a stored manifest, as Helm builds them: the items of a list one by one.
-
-Which kinds have a namespace comes from discovery where there is a cluster that answers, else from the manifest's own definitions and from Kubernetes' own kinds.
-
-@yields What is being done.
-*/
+ * Lists a manifest's resources in order, expanding lists as Helm does. Whether a kind is namespaced comes from API
+ * discovery if available, otherwise from the manifest's CRDs and the built-in kinds.
+ */
 export async function * manifestContents({cluster, place}: Session, release: Release, signal: AbortSignal): AsyncGenerator<Step<never>, ManifestContents> {
 	yield {
 		kind: 'progress', what: 'reading the manifest', done: 0, total: null,

@@ -5,10 +5,16 @@ import type {JournalEntry} from '../ports/file-system.ts';
 import type {Session} from '../ports/session.ts';
 import {personOf} from './person.ts';
 
-/** What was done with a record that changed nothing in the cluster; `person` is who asks where the cluster was not asked or did not say. */
+/**
+ * An audited action that does not change the cluster. `person` is the fallback username if the cluster has not
+ * identified the user.
+ */
 export type NotedAct = Pick<JournalEntry, 'person' | 'action' | 'step' | 'result' | 'reason'>;
 
-/** Writes a deliberate act that no plan stands behind into the journal; never a value. Problem: `state-unwritable`. */
+/**
+ * Journals an action that has no plan, such as revealing secrets. The entry must not contain release values. Errors:
+ * `state-unwritable`.
+ */
 export const noteAct = async (session: Session, {namespace, name}: Pick<ReleaseReference, 'namespace' | 'name'>, {person, action, step, result, reason}: NotedAct): Promise<Result<null>> => session.files.journal({
 	time: utc(session.clock.now()),
 	context: session.place.context,

@@ -7,10 +7,9 @@ import type {Session} from '../ports/session.ts';
 import {describeBackups} from './describe-backups.ts';
 
 /**
-What was saved on this machine before something of this cluster was changed, the newest first: of one release, or of all (null).
-
-A journal that cannot be read takes no backup away. Problem `input-unreadable`: the folder of the backups.
-*/
+ * Lists local backups for the current cluster, newest first. A null `release` includes all releases.
+ * Backups are listed even if the journal is unreadable. Fails with `input-unreadable` if the backup directory is.
+ */
 export const ownBackups = async ({files, place}: Pick<Session, 'files' | 'place'>, release: Pick<ReleaseReference, 'namespace' | 'name'> | null): Promise<Result<readonly OwnBackup[]>> => {
 	const described = await describeBackups({files});
 	if (!described.ok) {

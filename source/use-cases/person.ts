@@ -1,12 +1,15 @@
 import type {Cluster} from '../ports/cluster.ts';
 import type {Session} from '../ports/session.ts';
 
-/** Who the person is, by the cluster that was asked: once a session, since every line of the journal names them. */
+/** Cached because every journal entry includes the username. */
 const known = new WeakMap<Cluster, string>();
 
 const {signal: never} = new AbortController();
 
-/** Asks the cluster who the person is, before an action begins; afterwards nothing waits for it. A cluster that does not say leaves it to the operating system. */
+/**
+ * Fetches the Kubernetes username before an action starts, so that journal writes never wait for it. If the lookup
+ * fails, the journal uses the operating system user.
+ */
 export const askPerson = async ({cluster}: Pick<Session, 'cluster'>): Promise<void> => {
 	if (cluster === null || known.has(cluster)) {
 		return;
@@ -18,5 +21,5 @@ export const askPerson = async ({cluster}: Pick<Session, 'cluster'>): Promise<vo
 	}
 };
 
-/** The person as the cluster knows them; null where it was not asked or did not say. */
+/** Returns null unless `loadUsername` has succeeded. */
 export const personOf = ({cluster}: Pick<Session, 'cluster'>): string | null => cluster === null ? null : known.get(cluster) ?? null;

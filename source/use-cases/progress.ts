@@ -1,14 +1,9 @@
 import type {Result} from '../core/problem/problem.ts';
 import type {Step, Steps} from '../ports/step.ts';
 
-/** A step that is progress alone, which fits every use case. */
 export type Progress = Extract<Step<never>, {readonly kind: 'progress'}>;
 
-/**
-Runs another use case inside of one: its progress goes on, its partial values are its own affair.
-
-@yields The progress of `steps`.
-*/
+/** Runs a nested operation, forwarding its progress and discarding its partial values. */
 export async function * inside<T>(steps: Steps<T>): AsyncGenerator<Progress, Result<T>, void> {
 	for (;;) {
 		const step = await steps.next();
@@ -22,10 +17,10 @@ export async function * inside<T>(steps: Steps<T>): AsyncGenerator<Progress, Res
 	}
 }
 
-/** Progress without a number. */
+/** Creates an indeterminate progress event. */
 export const doing = (what: string): Progress => ({kind: 'progress', what, done: 0, total: null});
 
-/** Runs something to its end and leaves its steps out: for what is read beside something else. */
+/** Returns a generator's final value, discarding everything it yields. */
 export const drained = async <T>(steps: AsyncGenerator<unknown, T, void>): Promise<T> => {
 	for (;;) {
 		const step = await steps.next();

@@ -2,10 +2,10 @@ import {splitManifest} from '../core/manifest/split.ts';
 import type {ManifestDocument} from '../core/manifest/types.ts';
 import type {Hook} from '../core/record/types.ts';
 
-/** Reads all documents of a manifest; none once the signal is aborted. */
+/** Returns no documents if the signal is already aborted. */
 export const readDocuments = async (manifest: string, signal: AbortSignal): Promise<readonly ManifestDocument[]> => signal.aborted ? [] : splitManifest(manifest);
 
-/** The same for the manifests of hooks, one after the other; `read` is another way to them where they are remembered. */
+/** Parses the manifests of hooks in order. Pass `read` to use a caching parser. */
 export const readHookDocuments = async (hooks: readonly Hook[], signal: AbortSignal, read: typeof readDocuments = readDocuments): Promise<readonly ManifestDocument[]> => {
 	const documents: ManifestDocument[] = [];
 	for (const {manifest} of hooks) {

@@ -42,7 +42,7 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
 		return ok([]);
 	}
 
-	// After an uninstall, only the backup can teach the redactor this release's secrets.
+	// After an uninstall, the backup is the only source of the secrets to redact.
 	if (act.backupId !== null) {
 		const backup = await files.readBackup(act.backupId);
 		const saved = backup.ok ? readSaved(act.backupId, backup.value) : backup;
@@ -73,10 +73,11 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
 };
 
 /**
-Reads this machine's journal entries for a release, oldest first, and settles a Helm run that outlived its helm-triage.
-
-The recovered entries are always returned, and are appended to the journal unless the session is read-only. Problem `input-unreadable`: the journal or Helm's log.
-*/
+ * Reads the local journal entries for a release, oldest first, and recovers the outcome of a Helm run that outlived
+ * helm-triage.
+ * Recovered entries are always returned, and are appended to the journal unless the session is read-only. Fails with
+ * `input-unreadable` if the journal or Helm's log cannot be read.
+ */
 export const readOwnEntries = async (session: Session, {namespace, name}: ReleaseName): Promise<Result<readonly JournalEntry[]>> => {
 	const {files, place} = session;
 	const read = await files.readJournal();

@@ -8,10 +8,9 @@ import {inParallel} from './in-parallel.ts';
 
 type Reading = Pick<Session, 'store' | 'cache' | 'redactor' | 'maxDecodedBytes'>;
 
-/** What reading one record gave: the record, without its body where it may not be read; null when it is gone. */
+/** `record` is null if it was deleted, and has no payload if access was denied. */
 type ReadOne = Result<{readonly record: LedgerRecord | null; readonly unread: Problem | null}>;
 
-/** The record with what this session knows of its body already. */
 export const asKnown = ({cache}: Pick<Session, 'cache'>, object: StoredObject): LedgerRecord => ({object, decoded: (cache.size === 0 ? null : cache.get(stateKey(object))) ?? null});
 
 const decode = async ({store, cache, redactor, maxDecodedBytes}: Reading, object: StoredObject, signal: AbortSignal): Promise<Result<LedgerRecord>> => {
@@ -26,7 +25,7 @@ const decode = async ({store, cache, redactor, maxDecodedBytes}: Reading, object
 	}
 
 	const decoded = decodeRecord(read.value, {maxBytes: maxDecodedBytes});
-	// Before anything of it leaves, and before anybody else may take it for known: the redactor must know what to hide
+	// Register secrets with the redactor before the record is cached or returned.
 	if (decoded.release !== null) {
 		redactor.learnRelease(decoded.release);
 	}
@@ -53,19 +52,16 @@ const readOne = async (session: Reading, object: StoredObject, signal: AbortSign
 	return read.problem.code === 'forbidden' ? ok({record: known, unread: read.problem}) : read;
 };
 
-/** Records with their bodies, as far as they may be read, and why some may not. */
 export type ReadRecords = {
 	readonly records: readonly LedgerRecord[];
 	readonly unread: readonly Problem[];
 };
 
 /**
-Reads and decodes the bodies of records, so many at a time; each state of each object once a session.
-
-A record that vanished meanwhile is left out, one that may not be read stays without its body and the problem is told once. Any other problem ends the reading.
-
-@yields Progress, with the number of records.
-*/
+ * Reads and decodes release records concurrently, caching each version for the session.
+ * Deleted records are omitted. Forbidden records are returned without a payload, and each distinct denial is reported
+ * once. Any other error fails the call.
+ */
 export async function * readRecords(
 	session: Reading,
 	objects: readonly StoredObject[],
@@ -81,7 +77,7 @@ export async function * readRecords(
 		}
 
 		if (signal.aborted) {
-			return fail('interrupted', 'Reading the records was interrupted.');
+			return fail('interrupted', 'Interrupted while reading release records.');
 		}
 
 		const failed = step.value.find(result => result?.ok === false);

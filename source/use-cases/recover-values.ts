@@ -10,38 +10,33 @@ import {askPerson} from './person.ts';
 import {inside} from './progress.ts';
 import {showPart} from './show-part.ts';
 
-/** Whose values are to be written, and where to. */
 export type RecoverInput = {
 	readonly namespace: string | null;
 	readonly name: string;
-	/** Null for the one that Helm takes for last. */
+	/** Null selects the latest revision. */
 	readonly revision: number | null;
 	readonly file: string;
-	/** Whether a file that is there may be replaced. */
 	readonly overwrite: boolean;
-	/** Who asks, for the journal; null lets the file system say it. */
+	/** The username for the journal. Null falls back to the operating system user. */
 	readonly person: string | null;
 };
 
-/** What was written, and where it is, in words. */
 export type RecoveredValues = {
 	readonly release: ReleaseReference;
 	readonly file: string;
-	/** Keys at the top. */
+	/** The number of top-level keys. */
 	readonly keys: number;
-	/** What is wrong with the record although its values could be read; null for nothing. */
+	/** A decode error that did not prevent reading the values. */
 	readonly fault: Fault | null;
 };
 
 type Line = Pick<NotedAct, 'result' | 'reason'>;
 
 /**
-Writes the user's values of a revision into a file that only its owner may read, as YAML that `helm upgrade -f` reads back: in the clear, since that is what they are for.
-
-The journal says so before anything is written, and never a value. Problems: those of reading the release; `state-unwritable` for the journal; `usage` where the file exists or cannot be written.
-
-@yields The progress of reading the release.
-*/
+ * Writes a revision's user-supplied values to a file with mode 0600. The YAML is unredacted so that it can be passed to
+ * `helm upgrade -f`. The export is journaled first, without the values.
+ * Errors: read errors, `state-unwritable` for the journal, and `usage` if the file exists or cannot be written.
+ */
 export async function * recoverValues(session: Session, {namespace, name, revision, file, overwrite, person}: RecoverInput, signal: AbortSignal): Steps<RecoveredValues> {
 	const shown = yield * inside(showPart(session, {
 		namespace, name, revision, part: 'values', all: false, reveal: true, contents: false,

@@ -15,16 +15,16 @@ import {rehearsed} from './rehearsed.ts';
 import {readFacts, type ReleaseFacts} from './triage-release.ts';
 import {withRights} from './writes/with-rights.ts';
 
-/** Which objects a release adopts, or lets go; `sources` are read once, by `readSources`. */
+/** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
 export type AdoptInput = ReleaseQuery & AdoptChoice & {
 	readonly sources: AdoptSources;
-	/** Codes of stops that the person has read and accepts. */
+	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
 };
 
 type Release = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
 
-/** What is known of the release; one without records is about to be installed, or its name is wrong. */
+/** A missing release is not an error, because resources can be adopted before the first install. */
 const releaseIn = (read: Result<ReleaseFacts>, {place, driver}: Session, {namespace, name}: ReleaseQuery): Result<Release> => {
 	if (read.ok) {
 		const {facts, history} = read.value;
@@ -47,16 +47,12 @@ const noRelease = ({namespace, name}: ReleaseQuery, driver: 'secret' | 'configma
 	lock: null,
 });
 
-/** Where a release of this name is instead, as the problem says it. */
+/** Returns the `not-found` hint only if it points to a release in another namespace. */
 const elsewhereHint = ({hint}: Problem): string | null => hint?.startsWith('Namespace') === true ? hint : null;
 
 /**
-Makes the plan of an adoption, or of letting objects go, from the release's records and the objects as they are now. Nothing is changed.
-
-Problems: those of reading the release and the cluster's identity; `interrupted`.
-
-@yields Progress.
-*/
+ * Plans adding or removing Helm ownership metadata, based on the release records and live resources. Makes no changes.
+ */
 export async function * rehearseAdopt(session: Session, input: AdoptInput, signal: AbortSignal): Steps<AdoptPlan> {
 	const {namespace, name, direction, keep, sources, acknowledge} = input;
 	const look = lookOnce(session);
@@ -67,7 +63,7 @@ export async function * rehearseAdopt(session: Session, input: AdoptInput, signa
 
 	const {hint, ...release} = read.value;
 	const mine = {namespace: release.history.release.namespace ?? session.place.namespace, name};
-	yield doing('asking whose the objects are');
+	yield doing('checking resource ownership');
 	const objects = await readAdoptObjects(look, sources.wanted, {history: release.history, mine}, signal);
 	const cluster = await identify(session, mine.namespace, signal);
 	if (!cluster.ok) {
@@ -83,7 +79,7 @@ export async function * rehearseAdopt(session: Session, input: AdoptInput, signa
 		unlooked: objects.unlooked,
 		remarks: [
 			...hint === null ? [] : [hint],
-			...objects.missing === 0 ? [] : [`${counted(objects.missing, 'object')} of the manifest ${objects.missing === 1 ? 'is' : 'are'} not there yet: Helm makes ${objects.missing === 1 ? 'it' : 'them'}.`],
+			...objects.missing === 0 ? [] : [`${counted(objects.missing, 'resource')} in the manifest ${objects.missing === 1 ? 'does' : 'do'} not exist yet. Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`],
 			...sources.remarks,
 		],
 		denied: [],

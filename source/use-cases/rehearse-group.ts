@@ -16,25 +16,23 @@ import {interrupted} from './rehearsed.ts';
 
 export type {GroupRequest} from './group/locate.ts';
 
-/** What a person accepts of one release of a group. */
+/** A blocker that the user acknowledged for one release of a group. */
 export type GroupAcknowledgement = {
 	/** `NAMESPACE/NAME`. */
 	readonly release: string;
 	readonly code: string;
 };
 
-/** What is to be done to several releases. */
 export type GroupInput = {
 	readonly request: ActionRequest;
 	readonly releases: readonly GroupRequest[];
-	/** Whether releases that need one of them, by the config file, are taken in. */
+	/** Also includes releases that depend on these, according to the config file. */
 	readonly withDependents: boolean;
-	/** Revisions that were shown before, by release: they stand for those that are named without one. */
+	/** Target revisions from an earlier preview, by release. Used when a release has no explicit revision. */
 	readonly chosen: ReadonlyMap<string, number>;
 	readonly acknowledge: readonly GroupAcknowledgement[];
 };
 
-/** The dependents of these releases by the config file that are not among them. */
 const furtherOf = (session: Session, releases: readonly string[]): readonly string[] => {
 	const known = new Set(releases);
 	const all = new Set(releases.flatMap(release => [...dependentsOf(release, session.config.dependencies)]));
@@ -46,16 +44,12 @@ const requestOf = (release: string): GroupRequest => {
 	return {namespace: release.slice(0, slash), name: release.slice(slash + 1), to: null};
 };
 
-/** `absent` are dependents that are not there. */
+/** `absent` lists dependents that are not installed. */
 type Found = {readonly located: readonly Located[]; readonly absent: readonly Located[]};
 
-/**
-Finds what was named, and where it is asked for what depends on it.
-
-@yields Progress.
-*/
+/** Resolves the requested releases and, with `withDependents`, their dependents. */
 async function * gather(session: Session, {releases, withDependents}: GroupInput, signal: AbortSignal): AsyncGenerator<Progress, Result<Found>, void> {
-	yield doing('looking for the releases');
+	yield doing('finding releases');
 	const named = yield * locateAll(session, releases, true, signal);
 	if (!named.ok || !withDependents) {
 		return named.ok ? ok({located: named.value, absent: []}) : named;
@@ -73,7 +67,7 @@ async function * gather(session: Session, {releases, withDependents}: GroupInput
 	});
 }
 
-/** What the journal knows of an earlier run of these releases, and why it could not be read. */
+/** `journal` is the error message if the journal could not be read. */
 type Remembered = {readonly past: PastRun | null; readonly journal: string | null};
 
 const namesOf = (located: readonly Located[]): readonly string[] => located.map(({release}) => release);
@@ -85,21 +79,19 @@ const remember = async ({files, place}: Session, {located, absent}: Found, actio
 		: {past: null, journal: read.problem.message};
 };
 
-/** An acknowledgement that is about no release of the group was meant for another one. */
+/** Rejects an acknowledgement for a release outside the group. */
 const strayOf = ({acknowledge}: GroupInput, located: readonly Located[]): ReturnType<typeof fail> | null => {
 	const stray = acknowledge.find(({release}) => located.every(one => one.release !== release));
-	return stray === undefined ? null : fail('usage', `--acknowledge names ${stray.release}, which is not in this group.`, `It has ${located.map(({release}) => release).join(', ')}.`);
+	return stray === undefined ? null : fail('usage', `--acknowledge refers to ${stray.release}, which is not in this group.`, `Releases in this group: ${located.map(({release}) => release).join(', ')}.`);
 };
 
 /**
-Rehearses several releases as one decision: finds them, and with `withDependents` those that need them; puts them in the order in which the config file's dependencies want them; skips what an earlier run of the same group, or anybody else, has done already; rehearses each of the others by itself; and joins the plans to one. Nothing is changed.
-
-A second run after a stop or a failure goes on with what is left: what the first one chose is in this machine's journal.
-
-Problems: `usage` (one named twice, an acknowledgement of none of them), `not-found`, `interrupted`, and those of rehearsing one of them. A release that no revision can be recommended for is a reason of the plan.
-
-@yields Progress.
-*/
+ * Plans one action across several releases, in the dependency order from the config file. Makes no changes.
+ * Releases already in the target state are skipped. An interrupted or failed group resumes with the targets recorded in
+ * the local journal.
+ * Errors: `usage` (duplicate release, or acknowledgement outside the group), `not-found`, `interrupted` and errors from
+ * `planGroupMember`.
+ */
 export async function * rehearseGroup(session: Session, input: GroupInput, signal: AbortSignal): Steps<GroupPlan> {
 	const found = yield * gather(session, input, signal);
 	if (!found.ok) {

@@ -17,18 +17,16 @@ import {readFound} from './repair/read-found.ts';
 import {readFacts} from './triage-release.ts';
 import {withRights} from './writes/with-rights.ts';
 
-/** What is to be repaired, and how. */
 export type RepairInput = ReleaseQuery & {
 	readonly choice: RepairChoice;
-	/** Codes of stops that the person has read and accepts. */
+	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
 };
 
 /**
-Where else records of this name are, asked for only where a record here says that it belongs elsewhere.
-
-@yields The progress of listing.
-*/
+ * Lists the namespaces of other releases with this name. Searches only if a record's payload names a different
+ * namespace.
+ */
 async function * originalsOf(session: Session, history: History, signal: AbortSignal): AsyncGenerator<Step<never>, readonly string[] | null, void> {
 	if (!history.revisions.some(revision => isElsewhere(revision))) {
 		return null;
@@ -38,7 +36,7 @@ async function * originalsOf(session: Session, history: History, signal: AbortSi
 	return found.known ? found.value.flatMap(({namespace}) => namespace === null ? [] : [namespace]) : null;
 }
 
-/** What the API server serves now; null from a folder that does not say. */
+/** Returns null for a dump without API discovery data. */
 const servedBy = async ({cluster, world}: Session, signal: AbortSignal): Promise<Result<ServedNow | null>> => {
 	const discovery = await cluster?.discover(signal) ?? null;
 	if (discovery === null || (!discovery.ok && world === 'folder')) {
@@ -48,13 +46,7 @@ const servedBy = async ({cluster, world}: Session, signal: AbortSignal): Promise
 	return discovery.ok ? ok({kinds: discovery.value.kinds, silent: new Set(discovery.value.unanswered.map(apiVersion => groupOf(apiVersion)))}) : discovery;
 };
 
-/**
-Makes the plan of a repair from the release's records and its live objects as they are now. Nothing is changed.
-
-Problems: those of reading the release and the cluster's identity; `interrupted`.
-
-@yields Progress.
-*/
+/** Plans a repair from the release records and live resources. Makes no changes. */
 export async function * rehearseRepair(session: Session, {namespace, name, choice, acknowledge}: RepairInput, signal: AbortSignal): Steps<RepairPlan> {
 	const look = lookOnce(session);
 	const read = yield * inside(readFacts(session, {namespace, name, live: true}, signal, look));
@@ -64,7 +56,7 @@ export async function * rehearseRepair(session: Session, {namespace, name, choic
 
 	const {facts, history} = read.value;
 	const originals = yield * originalsOf(session, history, signal);
-	yield doing('asking which cluster this is');
+	yield doing('identifying the cluster');
 	const cluster = await identify(session, history.release.namespace ?? session.place.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;

@@ -27,16 +27,15 @@ import {doing, inside, type Progress} from './progress.ts';
 import {readHookDocuments} from './read-documents.ts';
 import {rehearsed} from './rehearsed.ts';
 
-/** Which release is to be rolled back, and where to. */
 export type RehearsalInput = {
-	/** Null looks where a name without a namespace is looked for. */
+	/** Null means the current namespace. */
 	readonly namespace: string | null;
 	readonly name: string;
-	/** Null takes the recommended revision. */
+	/** Null selects the recommended revision. */
 	readonly to: number | null;
-	/** Codes of stops that the person has read and accepts. */
+	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
-	/** How Helm is to run, where it is not as built in. */
+	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
 };
 
@@ -63,10 +62,9 @@ const nothingSeen: Pick<RollbackFacts, 'live' | 'tried' | 'hookObjects' | 'denie
 };
 
 /**
-Reads what the plan is made from: manifests, fresh discovery, every live object of both manifests, autoscalers, and what runs in the namespace.
-
-@yields Progress.
-*/
+ * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
+ * namespace.
+ */
 async function * gather(look: Look, facts: Begun, signal: AbortSignal): AsyncGenerator<Progress, RollbackFacts, void> {
 	const {cluster, redactor, world} = look;
 	const {history, to} = facts;
@@ -78,12 +76,12 @@ async function * gather(look: Look, facts: Begun, signal: AbortSignal): AsyncGen
 		return {...facts, ...manifests, ...nothingSeen, served: notAsked};
 	}
 
-	yield doing('asking the API server what it serves');
+	yield doing('discovering API resources');
 	const discovery = await cluster.discover(signal);
 	const served: RollbackFacts['served'] = discovery.ok ? known(discovery.value) : unreadable(discovery.problem);
 	const {created, changed, same, dropped} = changesOf({...manifests, served, cluster: facts.cluster});
 	const objects = [...created, ...changed, ...same, ...dropped];
-	yield doing(`reading ${counted(objects.length, 'live object')}`);
+	yield doing(`reading ${counted(objects.length, 'live resource')}`);
 	const {namespace} = facts.cluster;
 	const begun = {...facts, ...manifests, served};
 	const [live, hookObjects, autoscalers, running] = await Promise.all([
@@ -109,10 +107,10 @@ async function * gather(look: Look, facts: Begun, signal: AbortSignal): AsyncGen
 	};
 }
 
-/** Helm writes every object by a server-side apply, and client-side those alone that change. */
+/** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
 const attempts = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] => objects.filter(({wanted, change}) => wanted !== null && (methodOf(facts) === 'ssa' || change !== 'same'));
 
-/** What Helm creates and deletes. Patches are left to dry runs, which ask the same and more. */
+/** Lists creations and deletions. Patches are omitted because the dry runs already check that permission. */
 const touchedBy = (objects: readonly PlannedObject[]): readonly Touched[] => objects.flatMap(({address, apiVersion, kind, change}) => change === 'create' || change === 'delete'
 	? [{
 		address,
@@ -123,19 +121,18 @@ const touchedBy = (objects: readonly PlannedObject[]): readonly Touched[] => obj
 	: []);
 
 /**
-Makes the plan: compares, asks the API server about what is to be written, and compares again with what it said. Null where the signal is aborted before the end.
-
-@yields Progress.
-*/
+ * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
+ * Returns null if aborted.
+ */
 async function * plan({cluster, world}: Session, facts: RollbackFacts, signal: AbortSignal): AsyncGenerator<Progress, RollbackPlan | null, void> {
 	const changes = changesOf(facts);
-	yield doing('comparing with live objects');
+	yield doing('comparing with live resources');
 	const first = rehearseObjects(facts, changes);
 	if (cluster === null || world === 'folder') {
 		return rollbackPlanOf(facts, changes, first);
 	}
 
-	yield doing('asking what you may do');
+	yield doing('checking permissions');
 	const denied = await readDenied(cluster, {
 		objects: touchedBy(first),
 		records: ['create', 'update'],
@@ -148,16 +145,13 @@ async function * plan({cluster, world}: Session, facts: RollbackFacts, signal: A
 }
 
 /**
-Rehearses a rollback against the cluster as it is now: judges the release as triage does, with its lock and who keeps it, reads history, fresh discovery and the live objects of both manifests, asks the API server by dry runs, and makes the plan. Nothing is changed.
-
-`helm rollback --dry-run` is no help in this: it compares nothing and says that all went well (seen on 3.22.0 and 4.3.1).
-
-Problems: those of reading the history and the cluster's identity; `plan-stopped` when no revision was named and none can be recommended; `interrupted`.
-
-@yields Progress.
-*/
+ * Plans a rollback from the release's diagnosis, live resources and server-side dry runs. Makes no changes.
+ * `helm rollback --dry-run` is not used because it reports success without comparing anything (verified on Helm 3.22.0
+ * and 4.3.1).
+ * Errors: read errors, `interrupted`, and `plan-stopped` if no revision was specified and none can be recommended.
+ */
 export async function * rehearseRollback(session: Session, {namespace, name, to, acknowledge, flags}: RehearsalInput, signal: AbortSignal): Steps<RollbackPlan> {
-	// What judging and planning both need is read once: they are about one state.
+	// Share cached reads so that the diagnosis and the plan see the same cluster state.
 	const look = lookOnce(session);
 	const read = yield * inside(readFacts(session, {namespace, name, live: true}, signal, look));
 	if (!read.ok) {
@@ -166,18 +160,18 @@ export async function * rehearseRollback(session: Session, {namespace, name, to,
 
 	const {history, serverTime, facts: judged} = read.value;
 	if (history.revisions.length === 0) {
-		return fail('not-found', `There is no record of ${name} to roll back to: only objects with its marks are left.`, `\`helm-triage triage ${history.release.namespace ?? session.place.namespace}/${name}\` says what to do with them.`);
+		return fail('not-found', `Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${history.release.namespace ?? session.place.namespace}/${name}\` for recovery options.`);
 	}
 
 	const recommendation = to === null ? recommendRevision(history, judged.apis) : null;
 	const chosen = to ?? recommendation?.revision ?? null;
 	if (chosen === null) {
-		return fail('plan-stopped', `No revision of ${name} can be recommended: ${recommendation?.why ?? 'none is known'}.`, 'Name the revision to roll back to; `helm-triage history` lists them all.');
+		return fail('plan-stopped', `Cannot recommend a rollback target for ${name}: ${recommendation?.why ?? 'no revisions found'}.`, 'Specify the revision to roll back to. Run `helm-triage history` to list revisions.');
 	}
 
 	const {release} = history;
 	const {world, readOnly, clientDead, staleAfter, place} = session;
-	yield doing('asking which cluster this is');
+	yield doing('identifying the cluster');
 	const cluster = await identify(session, release.namespace ?? place.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;

@@ -20,26 +20,20 @@ import {lookForDependents} from './uninstall/dependents.ts';
 import {gather} from './uninstall/gather.ts';
 import {withRights} from './writes/with-rights.ts';
 
-/** Which release goes, and how. */
 export type UninstallInput = ReleaseQuery & {
-	/** Whether the records stay, the newest of them `uninstalled`. */
+	/** Keeps the release records and marks the latest one `uninstalled`. */
 	readonly keepHistory: boolean;
-	/** Releases that go in the same decision, as `NAMESPACE/NAME`; none where left out. */
+	/** Releases uninstalled in the same group, as `NAMESPACE/NAME`. */
 	readonly alongside?: readonly string[];
-	/** Codes of stops that the person has read and accepts. */
+	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
-	/** How Helm is to run, where it is not as built in. */
+	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
 };
 
-/** Which release comes back whose uninstall did not end. */
 export type BringBackInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
 
-/**
-Reads the release as triage does, with its lock and who keeps it, and all that an uninstall does to it.
-
-@yields Progress.
-*/
+/** Reads the release's history, lock state and owners, and everything that an uninstall would affect. */
 async function * readUninstall(session: Session, input: UninstallInput, signal: AbortSignal): AsyncGenerator<Progress, Result<UninstallFacts>, void> {
 	const {namespace, name, keepHistory, alongside = [], acknowledge, flags} = input;
 	const look = lookOnce(session);
@@ -51,11 +45,11 @@ async function * readUninstall(session: Session, input: UninstallInput, signal: 
 	const {history, serverTime, facts: judged} = read.value;
 	const {release} = history;
 	if (history.revisions.length === 0) {
-		return fail('not-found', `There is no record of ${name} to uninstall: only objects with its marks are left.`, `\`helm-triage triage ${release.namespace ?? session.place.namespace}/${name}\` says what to do with them.`);
+		return fail('not-found', `Cannot uninstall ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${release.namespace ?? session.place.namespace}/${name}\` for recovery options.`);
 	}
 
 	const {world, readOnly, clientDead, staleAfter, place, config} = session;
-	yield doing('asking which cluster this is');
+	yield doing('identifying the cluster');
 	const cluster = await identify(session, release.namespace ?? place.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
@@ -90,26 +84,19 @@ async function * readUninstall(session: Session, input: UninstallInput, signal: 
 }
 
 /**
-Rehearses an uninstall against the cluster as it is now: what goes, what stays, what goes along with it, and what will hang. Nothing is changed.
-
-`helm uninstall --dry-run` is no help in this: it looks at no object.
-
-Problems: those of reading the history and the cluster's identity; `not-found` where no record is left; `interrupted`.
-
-@yields Progress.
-*/
+ * Predicts which resources an uninstall will delete, keep, delete by cascade or leave stuck. Makes no changes.
+ * `helm uninstall --dry-run` is not used because it does not inspect live resources.
+ * Errors: read errors, `not-found` if the release has no records, `interrupted`.
+ */
 export async function * rehearseUninstall(session: Session, input: UninstallInput, signal: AbortSignal): Steps<UninstallPlan> {
 	const read = yield * readUninstall(session, input, signal);
 	return read.ok ? rehearsed(uninstallPlan(read.value), signal) : read;
 }
 
 /**
-Makes the plan that takes back an uninstall which did not end, where every object is still there. Nothing is changed.
-
-Problems as of `rehearseUninstall`.
-
-@yields Progress.
-*/
+ * Plans reverting an incomplete uninstall, which requires that all resources still exist. Makes no changes. Errors: see
+ * `planUninstall`.
+ */
 export async function * rehearseBringBack(session: Session, input: BringBackInput, signal: AbortSignal): Steps<BringBackPlan> {
 	const read = yield * readUninstall(session, {...input, keepHistory: false, flags: {}}, signal);
 	return read.ok ? rehearsed(await withRights(session, bringBackPlan(read.value), denied => bringBackPlan(read.value, denied), signal), signal) : read;

@@ -13,14 +13,16 @@ import {rehearsed} from './rehearsed.ts';
 import {readFacts} from './triage-release.ts';
 import {withRights} from './writes/with-rights.ts';
 
-/** Which lock is to be ended, and how. */
 export type UnlockInput = ReleaseQuery & {
 	readonly way: UnlockWay;
-	/** Codes of stops that the person has read and accepts. */
+	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
 };
 
-/** What the judgement of the release has against a way. Marking failed keeps what runs, so nothing does. */
+/**
+ * Returns why an unlock strategy is unsafe, or null. Marking the revision failed is always allowed because it leaves
+ * running workloads as they are.
+ */
 const againstWay = (facts: Facts, way: UnlockWay): string | null => {
 	const record = lockedRecord(facts.history, way);
 	if (record === null || way === 'failed') {
@@ -32,16 +34,10 @@ const againstWay = (facts: Facts, way: UnlockWay): string | null => {
 	}
 
 	const completion = completionOf(facts, record);
-	return completion.may === 'yes' ? null : `Revision ${record.revision} is not called deployed: ${completion.may === 'against' ? completion.why : `it needs ${completion.why}`}.`;
+	return completion.may === 'yes' ? null : `Cannot mark revision ${record.revision} deployed: ${completion.may === 'against' ? completion.why : `it needs ${completion.why}`}.`;
 };
 
-/**
-Makes the plan of a way out of a lock that writes records alone, from the release's records and its live objects as they are now. Nothing is changed.
-
-Problems: those of reading the release and the cluster's identity; `interrupted`.
-
-@yields Progress.
-*/
+/** Plans an unlock that edits only release records. Makes no changes. */
 export async function * rehearseUnlock(session: Session, {namespace, name, way, acknowledge}: UnlockInput, signal: AbortSignal): Steps<UnlockPlan> {
 	const read = yield * inside(readFacts(session, {namespace, name, live: true}, signal));
 	if (!read.ok) {
@@ -49,7 +45,7 @@ export async function * rehearseUnlock(session: Session, {namespace, name, way, 
 	}
 
 	const {facts, history} = read.value;
-	yield doing('asking which cluster this is');
+	yield doing('identifying the cluster');
 	const cluster = await identify(session, history.release.namespace ?? session.place.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;

@@ -8,7 +8,6 @@ import type {Session} from '../ports/session.ts';
 import type {Step} from '../ports/step.ts';
 import {inside} from './progress.ts';
 
-/** The newest record of each namespace and each kind of storage. */
 const newestOf = (objects: readonly StoredObject[]): readonly SameName[] => Object.values(Object.groupBy(objects, ({namespace, driver}) => `${driver} ${namespace ?? ''}`)).map(group => {
 	const [newest] = group!.toSorted((a, b) => (storedRevision(b) ?? 0) - (storedRevision(a) ?? 0));
 	const {namespace, driver} = newest!;
@@ -18,12 +17,11 @@ const newestOf = (objects: readonly StoredObject[]): readonly SameName[] => Obje
 });
 
 /**
-Where else there are records under a release's name: in other namespaces, and in this one as another kind of storage, as far as the session's store reads it.
-
-A plain upgrade says "has no deployed releases" for a wrong namespace too (seen on 3.22.0 and 4.3.1), and installing then makes a second one. Without any found, a part that may not be read leaves it unknown.
-
-@yields The progress of listing.
-*/
+ * Finds releases with the same name in other namespaces or storage drivers. The result is unknown if none is found and
+ * the search was incomplete.
+ * `helm upgrade` also reports "has no deployed releases" when the namespace is wrong (verified on Helm 3.22.0 and
+ * 4.3.1). Installing in that case would create a duplicate release.
+ */
 export async function * sameNames({store}: Pick<Session, 'store'>, here: ReleaseReference, signal: AbortSignal): AsyncGenerator<Step<never>, Known<readonly SameName[]>, void> {
 	const listed = yield * inside(store.list({namespace: null, name: here.name}, signal));
 	if (!listed.ok) {

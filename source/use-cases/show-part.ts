@@ -11,43 +11,40 @@ import {loadHistory} from './load-history.ts';
 import {manifestContents, type ManifestContents} from './manifest-contents.ts';
 import {inside} from './progress.ts';
 
-/** The parts of a record that can be shown, as Helm's own `get` names them, and the record whole. */
+/** The `helm get` subcommands, plus `record` for the entire release record. */
 export const parts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const;
 
 export type Part = (typeof parts)[number];
 
-/** One part of one record. Its texts are redacted by structure unless they were asked for as they are; the writer's redactor is still to come. */
+/** Sensitive fields are redacted unless `reveal` was set. The content must still pass through the output redactor. */
 export type ShownPart = {
 	readonly release: ReleaseReference;
 	readonly part: Part;
 	readonly value: JsonValue;
-	/** Of `manifest`, where it was asked for: what it holds; else null. */
+	/** The manifest's resource list, if requested. */
 	readonly contents: ManifestContents | null;
-	/** What is wrong with the record although the part could be read; null for nothing. */
+	/** A decode error that did not prevent reading this part. */
 	readonly fault: Fault | null;
 };
 
 export type ShowInput = {
 	readonly namespace: string | null;
 	readonly name: string;
-	/** Null for the one that Helm takes for last. */
+	/** Null selects the latest revision. */
 	readonly revision: number | null;
 	readonly part: Part;
-	/** Of `values`: the chart's defaults too, as `helm get values --all`. */
+	/** For `values`, includes the chart's defaults, like `helm get values --all`. */
 	readonly all: boolean;
-	/** Leave the texts as they are stored. */
+	/** Disables redaction. */
 	readonly reveal: boolean;
-	/** Of `manifest`: list its objects and their faults too. */
+	/** For `manifest`, also lists its resources and parse errors. */
 	readonly contents: boolean;
 };
 
 /**
-Reads one part of one revision of a release.
-
-Without a revision it is the one that Helm takes for last: the highest version in a body that decodes, so that it agrees with `helm get`. Problems: those of reading the release, `not-found` for a revision that is not there, `record-fault` where the record does not decode.
-
-@yields The progress of reading the release.
-*/
+ * Reads one part of a revision. Like `helm get`, defaults to the highest version among the records that decode.
+ * Errors: read errors, `not-found` for a missing revision, `record-fault` if the record cannot be decoded.
+ */
 export async function * showPart(session: Session, input: ShowInput, signal: AbortSignal): Steps<ShownPart> {
 	const loaded = yield * inside(loadHistory(session, {namespace: input.namespace, name: input.name}, signal));
 
@@ -65,7 +62,10 @@ export async function * showPart(session: Session, input: ShowInput, signal: Abo
 		: shown;
 }
 
-/** One part of a revision whose history was read already, by its own record: two records may claim one number. Problem `record-fault` where it does not decode, `forbidden` where its body may not be read, `interrupted`. */
+/**
+ * Takes a loaded revision rather than a number, because two records can have the same revision number. Errors:
+ * `record-fault`, `forbidden`, `interrupted`.
+ */
 export const partOfRevision = async (session: Pick<Session, 'redactor'>, input: Pick<ShowInput, 'part' | 'all' | 'reveal'> & {readonly history: History; readonly revision: Revision}, signal: AbortSignal): Promise<Result<ShownPart>> => {
 	const {history, revision} = input;
 	const release = revision.record.decoded?.release ?? null;
@@ -85,7 +85,7 @@ export const partOfRevision = async (session: Pick<Session, 'redactor'>, input: 
 		});
 };
 
-/** A part of a record, redacted by its structure unless `reveal` is asked for. */
+/** Redacts sensitive fields unless `reveal` is set. */
 function partOf(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Pick<Session, 'redactor'>): {readonly value: JsonValue} {
 	function yaml(text: string): string {
 		return reveal ? text : redactor.yaml(text);
@@ -155,11 +155,10 @@ const metadataOf = (release: Release, {record: {object}, created, writer}: Revis
 type Redactions = {
 	readonly yaml: (text: string) => string;
 	readonly json: (value: JsonValue, ...path: string[]) => JsonValue;
-	/** Of a text that is a secret as a whole, or may hold one where nobody can find it. */
+	/** Redacts an entire string that is secret or cannot be scanned for secrets. */
 	readonly whole: (text: string) => string;
 };
 
-/** Changes the value of a key, where there is one. */
 type Change = (value: JsonValue) => JsonValue;
 
 function change(value: JsonValue, key: string, by: Change): JsonValue {
@@ -181,7 +180,10 @@ const each = (by: Change): Change => (value) => {
 	return items;
 };
 
-/** The stored JSON as a value, every key of it. What holds secrets by its structure goes through the redaction of that structure; templates and files of the chart are stored in base64, where no pattern finds anything, and become fingerprints. */
+/**
+ * Returns the complete release JSON with values, manifests and hooks redacted. Chart templates and files are replaced
+ * by fingerprints, because secret patterns cannot match base64 content.
+ */
 function recordOf(release: Release, {yaml, json, whole}: Redactions): JsonValue {
 	const record = parseJson(release.json);
 	if (!isMapping(record)) {

@@ -20,20 +20,18 @@ import {readRunners} from './lock/read-runners.ts';
 import {inside} from './progress.ts';
 import {sameNames} from './same-names.ts';
 
-/** Which release is judged, and by how much. */
 export type TriageQuery = ReleaseQuery & {
-	/** Whether live objects are read, too; left out, the records alone are, as a list wants it that is scrolled through. */
+	/** Also reads live resources. By default only release records are read, which is fast enough for list previews. */
 	readonly live?: boolean;
-	/** What a log told that somebody gave along: failures that leave no record are judged on it. */
+	/** Findings from a user-supplied log, used to diagnose failures that leave no release record. */
 	readonly log?: LogFacts | null;
-	/** What two samples of a lock showed. */
+	/** Activity observed between two samples of a pending release. */
 	readonly samples?: Facts['samples'];
 };
 
-/** The verdict, with the history and the server's time that it was made from. */
 export type TriagedRelease = LoadedHistory & {readonly triage: Triage};
 
-/** The history of a release that has no record: what a log says of it, or what is left of it in the cluster, is judged all the same. */
+/** A release without records can still be diagnosed from a log or from its orphaned resources. */
 export const nothingRecorded = ({place, driver}: Session, {namespace, name}: ReleaseQuery): LoadedHistory => ({
 	history: readHistory({
 		namespace: namespace ?? place.namespace, name, revision: null, driver: driver ?? 'secret',
@@ -42,17 +40,19 @@ export const nothingRecorded = ({place, driver}: Session, {namespace, name}: Rel
 	serverTimeIsFloor: false,
 });
 
-/** What is left of a release that has no record. A session without a cluster has nobody to ask, and a folder that nobody saved records into says nothing. */
+/**
+ * Finds the resources of a release that has no records. Skipped without a cluster, or if a dump does not include
+ * release storage.
+ */
 const remainsOf = async (look: Look, {namespace, name}: ReleaseQuery, signal: AbortSignal): Promise<Facts['remains']> => {
 	const place = namespace ?? look.place.namespace;
 	return look.cluster !== null && await showsRecords(look, place, signal) ? readRemains(look, look.cluster, {name, namespace: place}, signal) : notAsked;
 };
 
 /**
-What a log says, and where else the name is, as far as that matters: to the log, to a name without records, and to records that say that they belong elsewhere.
-
-@yields The progress of listing.
-*/
+ * Returns the log findings and other releases with the same name. Searches for those only if the release has no
+ * records, a payload names another namespace, or the log suggests a wrong namespace.
+ */
 async function * readTold(session: Session, {history}: LoadedHistory, {log = null, live = false}: Pick<TriageQuery, 'log' | 'live'>, signal: AbortSignal): AsyncGenerator<Step<never>, ToldFacts, void> {
 	const asks = history.revisions.length === 0 || (live && history.revisions.some(revision => isElsewhere(revision))) || (log !== null && asksElsewhere(log, history.release));
 	return {
@@ -61,16 +61,15 @@ async function * readTold(session: Session, {history}: LoadedHistory, {log = nul
 	};
 }
 
-/** A release's history with all that was found out about it. */
 export type ReleaseFacts = LoadedHistory & {readonly facts: Facts};
 
 /**
-Gathers what a release is judged by: its records, its live objects, what stands around it, and what a log told.
-
-A name without any record has facts where live objects carry its marks, or where a log tells of it. Live objects that cannot be read stop nothing: they are named among what is not known. `look` is one that others read by too. Problems: those of reading the history; `interrupted`.
-
-@yields Progress.
-*/
+ * Collects the facts for a diagnosis: release records, live resources, cluster context and log findings. Pass
+ * `cachedSession` to share reads with the caller.
+ * A release without records is still diagnosed if resources carry its ownership metadata or the log mentions it.
+ * Unreadable resources are reported as unknown.
+ * Errors: `interrupted` and errors from `loadHistory`.
+ */
 export async function * readFacts(session: Session, query: TriageQuery, signal: AbortSignal, look: Look = lookOnce(session)): Steps<ReleaseFacts> {
 	const {log = null, samples = notAsked} = query;
 	const read = yield * inside(loadHistory(session, query, signal));
@@ -97,15 +96,12 @@ export async function * readFacts(session: Session, query: TriageQuery, signal: 
 	return signal.aborted ? interrupted(query) : ok({...loaded.value, facts});
 }
 
-const interrupted = ({name}: ReleaseQuery): ReturnType<typeof fail> => fail('interrupted', `Judging ${name} was interrupted.`);
+const interrupted = ({name}: ReleaseQuery): ReturnType<typeof fail> => fail('interrupted', `Triage of ${name} was interrupted.`);
 
 /**
-Says what is wrong with a release and what to do about it, from its records and its live objects.
-
-No partial value: a verdict by labels alone would have to be taken back. Problems as of `readFacts`.
-
-@yields Progress.
-*/
+ * Diagnoses a release and recommends next steps. Yields no partial result, because a diagnosis based on labels alone
+ * could be wrong. Errors: see `collectReleaseFacts`.
+ */
 export async function * triageRelease(session: Session, query: TriageQuery, signal: AbortSignal): Steps<TriagedRelease> {
 	const read = yield * inside(readFacts(session, query, signal));
 	if (!read.ok) {

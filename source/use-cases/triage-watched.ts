@@ -11,17 +11,11 @@ import {inside} from './progress.ts';
 import {readOwnEntries} from './read-own-entries.ts';
 import {triageRelease, type TriagedRelease, type TriageQuery} from './triage-release.ts';
 
-/** How a release is judged, and for how many seconds a lock is watched for signs of its client; zero for not at all. */
+/** `watchFor` is how many seconds to watch a pending release for client activity. Zero disables the watch. */
 export type WatchedQuery = TriageQuery & {readonly watchFor: number};
 
-/** How often a person hears how long it still takes, in seconds. */
 const tick = 1;
 
-/**
-Waits for so many seconds by the clock, telling each second how many are left.
-
-@yields Progress in seconds.
-*/
 async function * waitFor({clock}: Session, seconds: number, signal: AbortSignal): AsyncGenerator<Step<never>, void, void> {
 	for (let passed = 0; passed < seconds && !signal.aborted; passed += tick) {
 		yield {
@@ -31,21 +25,20 @@ async function * waitFor({clock}: Session, seconds: number, signal: AbortSignal)
 	}
 }
 
-/** What two samples showed; not known where one of them could not be taken. */
+/** The result is unknown if either sample failed. */
 const compared = (before: Result<Sample>, after: Result<Sample>, seconds: number): Known<Samples> => before.ok && after.ok
 	? known(compareSamples(before.value, after.value, seconds))
 	: {known: false, why: [before, after].some(sample => !sample.ok && sample.problem.code === 'forbidden') ? 'forbidden' : 'failed'};
 
 /**
-Judges a release as `triageRelease` does, and where its newest record is a lock, watches it for a while: records and objects are sampled twice, and it is judged again, by what moved in between.
-
-The partial value is the verdict before that, which stands where the watching is interrupted. A folder does not move, so nothing is watched there. Problems: those of `triageRelease`; `interrupted`.
-
-@yields Progress, and the verdict before the lock was watched.
-*/
+ * Runs `triageRelease`. If the latest revision is pending, samples records and resources twice and diagnoses again with
+ * the activity observed in between. Dumps are not watched.
+ * @yields Progress and the initial diagnosis, which remains valid if the watch is interrupted.
+ */
 export async function * triageWatched(session: Session, query: WatchedQuery, signal: AbortSignal): Steps<TriagedRelease> {
 	const first = yield * inside(triageRelease(session, query, signal));
-	// Reading the journal settles an action whose helm-triage died, even if no release is left to diagnose.
+	// Reading the journal recovers the outcome of an action during which helm-triage died, even if the release no
+	// longer exists.
 	const entries = await readOwnEntries(session, first.ok ? first.value.history.release : query);
 	const last = entries.ok ? actsOf(entries.value).at(-1) : undefined;
 	if (!first.ok && first.problem.code === 'not-found' && last?.action === 'uninstall') {

@@ -17,10 +17,8 @@ import {readLive} from './rollback/read-live.ts';
 import {withRights} from './writes/with-rights.ts';
 import type {WriteSource} from './writes/write-source.ts';
 
-/** Which backup is to be put back. */
 export type UndoInput = {readonly id: string; readonly acknowledge: readonly string[]};
 
-/** A backup, and its records decoded. */
 type ReadBackup = {readonly backup: Backup; readonly records: readonly LedgerRecord[]};
 
 const readBackup = async (session: Session, id: string): Promise<Result<ReadBackup>> => {
@@ -29,7 +27,6 @@ const readBackup = async (session: Session, id: string): Promise<Result<ReadBack
 	return saved.ok ? ok({backup: saved.value, records: decodeSaved(session, saved.value)}) : saved;
 };
 
-/** The release that a backup is of. */
 const releaseOf = ({release: {namespace, name, driver}}: Backup['plan']): ReleaseReference => ({
 	namespace,
 	name,
@@ -37,19 +34,16 @@ const releaseOf = ({release: {namespace, name, driver}}: Backup['plan']): Releas
 	driver: driver === 'configmap' ? 'configmap' : 'secret',
 });
 
-/** The live objects that a backup's writes changed, as they are now. */
+/** Reads the current state of the resources that the backed-up action modified. */
 const liveNow = async ({cluster, redactor}: Session, {plan: {writes}}: Backup, signal: AbortSignal): Promise<UndoFacts['live']> => {
 	const targets = new Map(writes.flatMap(patch => patch.subject === 'object' ? [[patch.object, {...patch.target, address: patch.object}] as const] : [])).values().toArray();
 	return cluster === null || targets.length === 0 ? new Map() : readLive(targets, cluster, redactor, signal);
 };
 
 /**
-Plans to put the records and objects of a backup back, as far as our own writes changed them. Nothing is changed.
-
-Problems: `not-found` (no such backup), `input-unreadable` (it is not whole), and those of reading the release and the cluster's identity.
-
-@yields Progress.
-*/
+ * Plans reverting the changes that an action made to release records and resources, using its backup. Makes no changes.
+ * Errors: `not-found` for an unknown backup, `input-unreadable` for an incomplete one, and read errors.
+ */
 export async function * rehearseUndo(session: Session, {id, acknowledge}: UndoInput, signal: AbortSignal): Steps<UndoPlan> {
 	const read = await readBackup(session, id);
 	if (!read.ok) {
@@ -62,7 +56,7 @@ export async function * rehearseUndo(session: Session, {id, acknowledge}: UndoIn
 		return history;
 	}
 
-	yield doing('asking which cluster this is');
+	yield doing('identifying the cluster');
 	const cluster = await identify(session, backup.plan.release.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
@@ -88,11 +82,11 @@ export async function * rehearseUndo(session: Session, {id, acknowledge}: UndoIn
 	return rehearsed(await withRights(session, undoPlan(facts), denied => undoPlan({...facts, denied}), signal), signal);
 }
 
-/** The saved records are what is put back, byte for byte. */
+/** Restores the backed-up release records byte for byte. */
 const savedContent = ({records}: Backup): WriteSource => {
 	const find = (object: string): Result<Backup['records'][number]> => {
 		const saved = records.find(record => record.object.name === recordNameIn({object}));
-		return saved === undefined ? fail('input-unreadable', `The backup holds no record ${object}.`) : ok(saved);
+		return saved === undefined ? fail('input-unreadable', `The backup does not contain release record ${object}.`) : ok(saved);
 	};
 
 	return {
@@ -103,17 +97,12 @@ const savedContent = ({records}: Backup): WriteSource => {
 			}
 
 			const {payload, object: {labels}} = saved.value;
-			return payload === null ? fail('input-unreadable', `The saved record ${object} has no payload.`) : ok({payload, labels});
+			return payload === null ? fail('input-unreadable', `Release record ${object} in the backup has no payload.`) : ok({payload, labels});
 		},
 		saved: ({object}) => find(object),
 	};
 };
 
-/**
-Puts the records and objects of a backup back: see `executeWrites`.
-
-@yields Progress, and the outcome so far.
-*/
 export async function * executeUndo(session: Session, {id, plan}: {readonly id: string; readonly plan: UndoPlan}, signal: AbortSignal): Steps<WriteOutcome> {
 	const read = await readBackup(session, id);
 	if (!read.ok) {
