@@ -1,10 +1,10 @@
 /** Compares decoding a maximum-size release record with plain gunzip and JSON.parse, which validate less. */
 import {Buffer} from 'node:buffer';
-import {gunzipSync} from 'node:zlib';
 import process from 'node:process';
+import {gunzipSync} from 'node:zlib';
+import type {StoredRecord} from '../source/core/object/stored-object.ts';
 import {decodeRecord} from '../source/core/record/decode-record.ts';
 import {encodeRelease, payloadLimit} from '../source/core/record/encode.ts';
-import type {StoredRecord} from '../source/core/object/stored-object.ts';
 
 const runs = 60;
 

@@ -9,11 +9,11 @@ import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {ensureTools} from '../test/cluster/harness/tools.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
+import {ensureTools} from '../test/cluster/harness/tools.ts';
 
 const runs = 3;
-const cli = path.join(import.meta.dirname, '..', 'distribution', 'cli.js');
+const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 const say = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };

@@ -9,8 +9,8 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import {startCluster} from '../test/cluster/harness/start.ts';
-import {ensureTools, findTool} from '../test/cluster/harness/tools.ts';
 import {k9s} from '../test/cluster/harness/tool-list.ts';
+import {ensureTools, findTool} from '../test/cluster/harness/tools.ts';
 import {countingProxy} from './fleet/counting-proxy.ts';
 import {firstRows} from './fleet/first-rows.ts';
 import {measured, medianOf, type Command, type Cost, type Surroundings} from './fleet/measured.ts';
@@ -42,10 +42,10 @@ try {
 	writeFileSync(kubeconfig, admin.replace(cluster.server, () => server), {mode: 0o600});
 	const surroundings: Surroundings = {scratch, environment: {KUBECONFIG: kubeconfig, TOKEN: token, SERVER: server, AUTHORITY: authority}, takeBytes: proxy.take};
 
-	const ours = (...arguments_: string[]): Command => ({file: process.execPath, arguments: [path.join(import.meta.dirname, '..', 'distribution', 'cli.js'), ...arguments_]});
+	const ours = (...arguments_: string[]): Command => ({file: process.execPath, arguments: [path.join(import.meta.dirname, '../distribution/cli.js'), ...arguments_]});
 	const {namespace, name} = memberOf(fleet, Math.floor(releases / 2));
 	const one = [name, `--namespace=${namespace}`];
-	const bare: Command = {file: process.execPath, arguments: [path.join(import.meta.dirname, 'fleet', 'bare-list.js')]};
+	const bare: Command = {file: process.execPath, arguments: [path.join(import.meta.dirname, 'fleet/bare-list.js')]};
 
 	/** Interleaves the runs so that load spikes affect all programs equally. The first round is a warm-up. */
 	const compare = async (peers: Readonly<Record<string, () => Promise<Cost>>>): Promise<ReadonlyMap<string, Cost>> => {

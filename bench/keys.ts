@@ -13,7 +13,7 @@ import {bundleOptions} from '../scripts/bundle-options.ts';
 const folder = path.join('node_modules', '.cache', `keys-${process.pid}`);
 await build({
 	...bundleOptions,
-	entryPoints: [path.join(import.meta.dirname, 'keys', 'press.ts')],
+	entryPoints: [path.join(import.meta.dirname, 'keys/press.ts')],
 	outdir: folder,
 	outExtension: {'.js': '.mjs'},
 	logLevel: 'error',

@@ -7,7 +7,7 @@ import process from 'node:process';
 import {gzipSync} from 'node:zlib';
 
 const runs = 21;
-const cli = path.join(import.meta.dirname, '..', 'distribution', 'cli.js');
+const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 
 /** A small release Secret, as `kubectl get secret -o yaml` prints it. */
 const secret = (): string => {

@@ -6,8 +6,8 @@
 import process from 'node:process';
 import {NoGo} from '../test/cluster/harness/build-tool.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
-import {k9s} from '../test/cluster/harness/tool-list.ts';
-import {ensureTool, ensureTools, type Programs} from '../test/cluster/harness/tools.ts';
+import {k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
+import {ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
 
 const say = (line: string): void => {
 	process.stderr.write(`${line}\n`);

@@ -9,7 +9,7 @@ import {encodeRelease} from '../source/core/record/encode.ts';
 import {rewriteJson} from '../source/core/record/rewrite-json.ts';
 import type {JsonValue} from '../source/core/record/types.ts';
 
-const folder = path.join(import.meta.dirname, '..', 'fixtures', 'records');
+const folder = path.join(import.meta.dirname, '../fixtures/records');
 
 const template = `apiVersion: apps/v1
 kind: Deployment

@@ -11,7 +11,7 @@ import {build} from 'esbuild';
 // Node cannot run TSX, so the script is bundled first, without its dependencies.
 const bundle = path.join('node_modules', '.cache', `pictures-${process.pid}.mjs`);
 await build({
-	entryPoints: [path.join(import.meta.dirname, 'pictures', 'draw.ts')],
+	entryPoints: [path.join(import.meta.dirname, 'pictures/draw.ts')],
 	outfile: bundle,
 	bundle: true,
 	packages: 'external',

@@ -13,7 +13,7 @@ import {startCluster} from '../test/cluster/harness/start.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
 import {majors, openTrial, until, type Major, type Trial} from '../test/cluster/harness/trial.ts';
 
-const folder = path.join(import.meta.dirname, '..', 'fixtures', 'defaults');
+const folder = path.join(import.meta.dirname, '../fixtures/defaults');
 
 const say = (line: string): void => {
 	process.stderr.write(`${line}\n`);

@@ -6,8 +6,8 @@ import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {stringify} from 'yaml';
-import {startCluster} from '../test/cluster/harness/start.ts';
 import {createStabiliser} from '../test/cluster/harness/stable.ts';
+import {startCluster} from '../test/cluster/harness/start.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
 import {apply, openTrial, until, type Trial} from '../test/cluster/harness/trial.ts';
 

@@ -4,15 +4,15 @@
  */
 import path from 'node:path';
 import process from 'node:process';
-import {startCluster} from '../test/cluster/harness/start.ts';
-import {ensureTools} from '../test/cluster/harness/tools.ts';
-import {tools, type Programs} from '../test/cluster/harness/tool-list.ts';
-import {openTrial, type Major} from '../test/cluster/harness/trial.ts';
+import type {Cluster} from '../source/ports/cluster.ts';
 import {writeRecording} from '../test/cluster/harness/recording.ts';
+import {sessionOn} from '../test/cluster/harness/session.ts';
+import {startCluster} from '../test/cluster/harness/start.ts';
+import {tools, type Programs} from '../test/cluster/harness/tool-list.ts';
+import {ensureTools} from '../test/cluster/harness/tools.ts';
+import {openTrial, type Major} from '../test/cluster/harness/trial.ts';
 import {incidents} from '../test/cluster/incidents/all.ts';
 import type {Incident} from '../test/cluster/incidents/incident.ts';
-import type {Cluster} from '../source/ports/cluster.ts';
-import {sessionOn} from '../test/cluster/harness/session.ts';
 
 const say = (line: string): void => {
 	process.stderr.write(`${line}\n`);

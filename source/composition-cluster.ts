@@ -2,8 +2,8 @@
 import {createKubernetesCluster} from './adapters/kubernetes/cluster.ts';
 import {connect} from './adapters/kubernetes/connection.ts';
 import {createHelmKubeconfig} from './adapters/kubernetes/helm-kubeconfig.ts';
-import {createKubernetesLedgerStore} from './adapters/kubernetes/ledger-store.ts';
 import {createKinds} from './adapters/kubernetes/kinds.ts';
+import {createKubernetesLedgerStore} from './adapters/kubernetes/ledger-store.ts';
 import {createKubernetesLedgerWriter} from './adapters/kubernetes/ledger-writer.ts';
 import {embedAuthority} from './adapters/kubernetes/login.ts';
 import {createKubernetesObjectWriter} from './adapters/kubernetes/object-writer.ts';
@@ -12,11 +12,8 @@ import {lazyHelm} from './adapters/node/lazy-helm.ts';
 import type {Base} from './composition-local.ts';
 import type {World} from './composition-world.ts';
 import {ok, type Result} from './core/problem/problem.ts';
-import type {TerminalSharing} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
-
-/** Re-exported for the file backends, which load it only if `--driver` is given. */
-export {resolveDriver} from './adapters/kubernetes/driver.ts';
+import type {TerminalSharing} from './ports/session.ts';
 
 /**
  * Creates the cluster backend without contacting the API server. The Helm adapter is loaded on first use.

@@ -8,8 +8,8 @@ import type {Base} from './composition-local.ts';
 import type {World} from './composition-world.ts';
 import {fail, ok, type Result} from './core/problem/problem.ts';
 import type {LedgerStore} from './ports/ledger-store.ts';
-import type {Session} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
+import type {Session} from './ports/session.ts';
 
 /** Large enough for a dump of all release records in a cluster. */
 const maxFileBytes = 256 * 1024 * 1024;
@@ -23,7 +23,7 @@ const filterOf = async ({driver}: SessionOptions): Promise<Result<Session['drive
 		return ok(null);
 	}
 
-	const {resolveDriver} = await import('./composition-cluster.ts');
+	const {resolveDriver} = await import('./adapters/kubernetes/driver.ts');
 	return resolveDriver(driver, {});
 };
 

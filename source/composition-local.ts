@@ -1,11 +1,14 @@
 /** Wires up the services that need no backend, which is all that `decode` uses. */
-import {createFileSystem, defaultConfigFile, newSessionKey, systemClock} from './adapters/node/base.ts';
+import {systemClock} from './adapters/node/clock.ts';
+import {defaultConfigFile} from './adapters/node/config-file.ts';
+import {createFileSystem} from './adapters/node/file-system.ts';
+import {newSessionKey} from './adapters/node/session-key.ts';
 import {createRedactor} from './core/redact/create-redactor.ts';
 import type {Redactor} from './core/redact/redactor.ts';
 import type {Clock} from './ports/clock.ts';
 import type {FileSystem} from './ports/file-system.ts';
-import type {Session} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
+import type {Session} from './ports/session.ts';
 
 /** A fixed key keeps the demo's fingerprints stable in screenshots and tests. The demo has no real secrets. */
 const demoKey = new TextEncoder().encode('the fingerprints of the demo');

@@ -5,8 +5,8 @@ import type {World} from './composition-world.ts';
 import type {Config} from './core/config/types.ts';
 import {fail, ok, type Result} from './core/problem/problem.ts';
 import type {Clock} from './ports/clock.ts';
-import type {Session} from './ports/session.ts';
 import type {SessionOptions} from './ports/session-options.ts';
+import type {Session} from './ports/session.ts';
 
 const traced = async (base: Base, options: SessionOptions): Promise<Result<Base>> => {
 	if (options.trace === null) {

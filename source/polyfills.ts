@@ -1,13 +1,13 @@
 /** Built-ins that older versions of Node lack. Entry points load this module only on those versions. */
-import {existsSync, readFileSync} from 'node:fs';
-import process from 'node:process';
-import tls from 'node:tls';
 import 'core-js/es/array/from-async.js';
 import 'core-js/es/iterator/index.js';
 import 'core-js/es/map/group-by.js';
 import 'core-js/es/object/group-by.js';
 import 'core-js/es/set/index.js';
 import 'core-js/modules/es.promise.with-resolvers.js';
+import {existsSync, readFileSync} from 'node:fs';
+import process from 'node:process';
+import tls from 'node:tls';
 
 /** Where Debian, Red Hat, SUSE, and Alpine or macOS keep the system's CA bundle. */
 const systemBundles = [

@@ -1,28 +1,15 @@
-import {
-	mkdir,
-	mkdtemp,
-	readdir,
-	readFile,
-	rm,
-	writeFile,
-} from 'node:fs/promises';
+import {mkdir, mkdtemp, readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {composeConfig} from '../source/composition-config.ts';
 import {composeLocal} from '../source/composition-local.ts';
 import {compose} from '../source/composition.ts';
 import {noConfig} from '../source/core/config/types.ts';
 import {changeOf} from '../source/core/plan/writes/object-patch.ts';
 import type {JsonValue} from '../source/core/record/types.ts';
-import type {Session} from '../source/ports/session.ts';
 import type {SessionOptions} from '../source/ports/session-options.ts';
+import type {Session} from '../source/ports/session.ts';
 import {listReleases} from '../source/use-cases/list-releases.ts';
 import {composed as composedWith, sessionOptions} from './build/session-options.ts';
 import {valueOf} from './scenarios/value-of.ts';

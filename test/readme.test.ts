@@ -1,12 +1,6 @@
 /** The readme is true: its tables and transcripts are what the product says now, and every file that it shows or links is there. */
 import {execFileSync} from 'node:child_process';
-import {
-	existsSync,
-	mkdtempSync,
-	readdirSync,
-	readFileSync,
-	rmSync,
-} from 'node:fs';
+import {existsSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';

@@ -1,4 +1,4 @@
-import {createServer, connect, type AddressInfo} from 'node:net';
+import {connect, createServer, type AddressInfo} from 'node:net';
 
 export type CountingProxy = {
 	readonly port: number;

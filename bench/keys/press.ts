@@ -1,8 +1,8 @@
 /** The bundled entry point of the key press benchmark. */
-import {Readable, Writable} from 'node:stream';
 import process from 'node:process';
-import {encodeRelease} from '../../source/core/record/encode.ts';
+import {Readable, Writable} from 'node:stream';
 import type {StoredRecord} from '../../source/core/object/stored-object.ts';
+import {encodeRelease} from '../../source/core/record/encode.ts';
 import {start} from '../../source/tui/start.tsx';
 import type {Size} from '../../source/tui/state/size.ts';
 import {demoSession} from '../../test/drive/demo-session.ts';

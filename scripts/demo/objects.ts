@@ -1,7 +1,7 @@
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Identifiers} from './identifiers.ts';
-import {changeTexts, renameText, type Names} from './names.ts';
 import {isTime, type Hint, type Moves} from './moves.ts';
+import {changeTexts, renameText, type Names} from './names.ts';
 
 /** The transformations that turn a recording into a demo release. */
 export type Adaptation = {

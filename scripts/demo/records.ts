@@ -3,15 +3,9 @@ import {gunzipSync} from 'node:zlib';
 import {encodeRelease} from '../../source/core/record/encode.ts';
 import {rewriteJson, type JsonChange} from '../../source/core/record/rewrite-json.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
-import {
-	adaptObject,
-	adaptTexts,
-	type Adaptation,
-	type ApiObject,
-	type FieldsEntry,
-} from './objects.ts';
 import type {Hint} from './moves.ts';
 import {renameText} from './names.ts';
+import {adaptObject, adaptTexts, type Adaptation, type ApiObject, type FieldsEntry} from './objects.ts';
 
 /** The release fields that Helm generates at run time. All other strings come from the chart. */
 const places: ReadonlyArray<readonly string[]> = [['name'], ['namespace'], ['manifest'], ['hooks'], ['info', 'description'], ['info', 'notes'], ['info', 'first_deployed'], ['info', 'last_deployed'], ['info', 'deleted']];

@@ -1,6 +1,6 @@
+import type {Flag, FlagValues} from '../core/command/flags.ts';
 import {lastRevision} from '../core/ledger/believed.ts';
 import {isPending} from '../core/ledger/status.ts';
-import type {Flag, FlagValues} from '../core/command/flags.ts';
 import type {HelmOutcome} from '../core/plan/outcome.ts';
 import type {Plan, StopReason} from '../core/plan/types.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
@@ -13,7 +13,7 @@ export type ActionRequest = {readonly kind: string; readonly [option: string]: u
 
 export type ActionOutcome = HelmOutcome | WriteOutcome;
 
-export type ActionArguments = {
+type ActionArguments = {
 	/** Positional arguments after the release name. */
 	readonly positionals: readonly string[];
 	/** From `NAME@REVISION` or `--revision`. */
@@ -29,7 +29,7 @@ export type PlanTarget = {
 };
 
 /** What an action's key opens. `suggestion` and `prompt` use the request that triage suggests, if there is one. */
-export type KeyTarget<Request> =
+type KeyTarget<Request> =
 	| {readonly kind: 'plan'; readonly request: Request}
 	| {readonly kind: 'suggestion'; readonly unavailable: string}
 	/** The answer is parsed as the command's positional arguments. */
@@ -52,7 +52,7 @@ export type Toggle<Request = ActionRequest> = {
 /** A short label for a request, and the title of its run in each state. */
 export type RequestText = Readonly<Record<'label' | 'running' | 'notStarted' | 'failed' | 'done', string>>;
 
-export type PlanText = {
+type PlanText = {
 	readonly title: string;
 	/** Completes the confirmation prompt, such as "uninstall it". */
 	readonly confirm: string;

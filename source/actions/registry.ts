@@ -54,7 +54,7 @@ export const getAction = (name: string): Action => {
 	return action;
 };
 
-export type GroupCapableAction = Action & {readonly group: GroupSupport};
+type GroupCapableAction = Action & {readonly group: GroupSupport};
 
 export const listGroupActions = (): readonly GroupCapableAction[] => listActions().filter((action): action is GroupCapableAction => action.group !== undefined);
 

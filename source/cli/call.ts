@@ -1,8 +1,8 @@
 import type {Config} from '../core/config/types.ts';
 import {ok, type ExitCode, type Result} from '../core/problem/problem.ts';
 import type {Shown} from '../core/text/shown.ts';
-import type {Session} from '../ports/session.ts';
 import type {SessionOptions} from '../ports/session-options.ts';
+import type {Session} from '../ports/session.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
 import {reportBug} from './bug.ts';
 import type {Command, Context} from './command.ts';

@@ -7,8 +7,6 @@ import type {Session} from '../ports/session.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
 import type {Output} from './output/output.ts';
 
-export type {FlagValues} from '../core/command/flags.ts';
-
 export type Flag = BaseFlag & {
 	/** Other long names, such as Helm's spelling of a kubectl flag. */
 	readonly aliases?: readonly string[];

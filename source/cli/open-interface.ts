@@ -1,9 +1,9 @@
+import type {FlagValues} from '../core/command/flags.ts';
 import {fail, type ExitCode, type Problem} from '../core/problem/problem.ts';
 import {suggest} from '../core/text/suggest.ts';
 import type {SessionOptions} from '../ports/session-options.ts';
 import {findRelease} from '../use-cases/find-release.ts';
 import {call, type Run} from './call.ts';
-import type {FlagValues} from './command.ts';
 import {globalFlags} from './parse/global-flags.ts';
 import {parseFlags} from './parse/parse-flags.ts';
 import {releaseNamed} from './parse/release-named.ts';

@@ -23,7 +23,7 @@ export const flagsOf = (command: Command): readonly Flag[] => [...command.flags,
 const valueWords = ({value, bare}: Flag): string => value === null ? '' : (bare === null ? ` ${value}` : `[=${value}]`);
 
 /** One flag as it is written in help: `-n, --namespace NAME`, `--wait[=watcher|legacy]`. */
-export const flagWords = (flag: Flag): string => `${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${valueWords(flag)}`;
+const flagWords = (flag: Flag): string => `${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${valueWords(flag)}`;
 
 const helpWidth = 80;
 

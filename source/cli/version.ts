@@ -1,6 +1,6 @@
+import {yes} from '../core/command/flags.ts';
 import {words} from '../core/text/shown.ts';
 import type {Command} from './command.ts';
-import {yes} from '../core/command/flags.ts';
 import {expectWords} from './parse/words.ts';
 
 /** A constant, so that `--version` reads no file. A test checks that it matches `package.json`. */

@@ -1,8 +1,6 @@
 import type {JournalEntry} from '../core/journal/journal-text.ts';
 import type {Result} from '../core/problem/problem.ts';
 
-export type {JournalEntry} from '../core/journal/journal-text.ts';
-
 /** A file in a backup. Live resources are stored under `objects/`. */
 export type BackupFile = {readonly name: string; readonly content: string};
 

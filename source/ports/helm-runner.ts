@@ -1,5 +1,5 @@
-import type {HelmProcess} from '../core/lock/own-run.ts';
 import type {HelmFound} from '../core/helm/found.ts';
+import type {HelmProcess} from '../core/lock/own-run.ts';
 import type {Result} from '../core/problem/problem.ts';
 
 /** The result of a Helm process. `output` is the end of its output and must be redacted before display. */

@@ -1,5 +1,5 @@
-import type {ObjectContent} from '../core/plan/writes/object-patch.ts';
 import type {Propagation} from '../core/plan/types.ts';
+import type {ObjectContent} from '../core/plan/writes/object-patch.ts';
 import type {Result} from '../core/problem/problem.ts';
 import type {JsonValue} from '../core/record/types.ts';
 

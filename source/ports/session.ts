@@ -10,7 +10,7 @@ import type {LedgerWriter} from './ledger-writer.ts';
 import type {ObjectWriter} from './object-writer.ts';
 
 /** Caches decoded release records, so that each version of a record is decoded only once. */
-export type RecordCache = Map<string, DecodedRecord>;
+type RecordCache = Map<string, DecodedRecord>;
 
 /** The target cluster and namespace, resolved once from flags, the environment and the kubeconfig. */
 export type Place = {

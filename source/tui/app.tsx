@@ -1,13 +1,8 @@
 import {useApp, useInput, usePaste} from 'ink';
-import {
-	type ReactElement,
-	useEffect,
-	useMemo,
-	useSyncExternalStore,
-} from 'react';
-import {splitKeystrokes} from './keys/keystroke.ts';
+import {useEffect, useMemo, useSyncExternalStore, type ReactElement} from 'react';
 import {Frame} from './frame.tsx';
 import {createFrames} from './frames.ts';
+import {splitKeystrokes} from './keys/keystroke.ts';
 import type {Message} from './root/message.ts';
 import type {RootState} from './root/state.ts';
 import type {Store} from './runtime/store.ts';

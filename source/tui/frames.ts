@@ -1,11 +1,11 @@
 import {isDeepStrictEqual} from 'node:util';
 import type {ShownModel} from './components/shown-model.ts';
-import {type FrameSource, selectFrame} from './root/select.ts';
+import {selectFrame, type FrameSource} from './root/select.ts';
 import type {RootState} from './root/state.ts';
 import type {Show} from './show.ts';
 import type {Size} from './state/size.ts';
 
-export type ShownFrame = {readonly frame: ShownModel<FrameSource>; readonly size: Size};
+type ShownFrame = {readonly frame: ShownModel<FrameSource>; readonly size: Size};
 
 /**
  * Returns a memoized function that derives the redacted frame from the state. Rendering is the main cost of an update,

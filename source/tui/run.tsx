@@ -15,8 +15,8 @@ import {clipboardSequence, type TerminalPort} from './runtime/terminal.ts';
 import {tick} from './runtime/ticker.ts';
 import {createShow} from './show.ts';
 import type {Size} from './state/size.ts';
-import {drawsUnicode, glyphsFor} from './theme/glyphs.ts';
 import type {Terminal} from './terminal.ts';
+import {drawsUnicode, glyphsFor} from './theme/glyphs.ts';
 
 const sizeOf = ({stdout}: Terminal): Size => ({columns: stdout.columns > 0 ? stdout.columns : 80, rows: stdout.rows > 0 ? stdout.rows : 24});
 

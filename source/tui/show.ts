@@ -1,5 +1,5 @@
-import {stripControl} from '../core/text/sanitise.ts';
 import type {Redactor} from '../core/redact/redactor.ts';
+import {stripControl} from '../core/text/sanitise.ts';
 import type {Shown} from '../core/text/shown.ts';
 import {roleKeys, type ShownModel} from './components/shown-model.ts';
 

@@ -4,8 +4,8 @@ import type {Session} from '../ports/session.ts';
 import type {InitialRelease} from './root/message.ts';
 import type {UseTable} from './runtime/runner.ts';
 import {startWorker} from './runtime/worker-thread.ts';
-import {refusesColour} from './theme/glyphs.ts';
 import type {Terminal} from './terminal.ts';
+import {refusesColour} from './theme/glyphs.ts';
 
 /** One folder up from this module, both in the source tree and in the bundle. */
 const workerEntry = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);

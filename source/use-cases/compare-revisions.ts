@@ -3,9 +3,9 @@ import {compareValues} from '../core/diff/compare-values.ts';
 import {summarise} from '../core/diff/summary.ts';
 import {changedImages, changedReplicas} from '../core/diff/sums.ts';
 import type {RevisionDiff, ValuesDiff} from '../core/diff/types.ts';
-import {sameValue} from '../core/record/same-value.ts';
 import {fail, ok} from '../core/problem/problem.ts';
 import {computedValues} from '../core/record/computed-values.ts';
+import {sameValue} from '../core/record/same-value.ts';
 import type {Release} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
@@ -15,7 +15,7 @@ import type {ReleaseQuery} from './find-release.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
 import {doing, inside} from './progress.ts';
 
-export type CompareOptions = {
+type CompareOptions = {
 	/** Null selects the revision that precedes `after`. */
 	readonly before: number | null;
 	/** Null selects the latest revision. */

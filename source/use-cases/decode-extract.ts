@@ -13,7 +13,7 @@ import type {JsonValue, Release} from '../core/record/types.ts';
 type ExtractedFile = readonly [name: string, content: string | Uint8Array];
 
 /** `skipped` are chart files whose names are unsafe or collide with another file. */
-export type Extraction = {readonly written: readonly string[]; readonly skipped: readonly string[]};
+type Extraction = {readonly written: readonly string[]; readonly skipped: readonly string[]};
 
 const asMapping = (value: JsonValue = null): Mapping => isMapping(value) ? value : {};
 

@@ -1,5 +1,5 @@
-import {isRecordFile, readSaved} from '../core/plan/undo/saved-records.ts';
 import type {SavedPlan} from '../core/plan/saved-plan.ts';
+import {isRecordFile, readSaved} from '../core/plan/undo/saved-records.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 import {inParallel} from './in-parallel.ts';

@@ -10,7 +10,7 @@ import {rehearseAdopt} from './rehearse-adopt.ts';
 import {plannedChanges} from './writes/write-source.ts';
 
 /** A confirmed adoption plan and the inputs needed to rebuild it. */
-export type AdoptExecution = AdoptChoice & {readonly plan: Plan; readonly sources: AdoptSources};
+type AdoptExecution = AdoptChoice & {readonly plan: Plan; readonly sources: AdoptSources};
 
 export async function * executeAdopt(session: Session, {plan, sources, direction, keep}: AdoptExecution, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;

@@ -1,13 +1,6 @@
 import {groupProblem} from '../core/group/ending.ts';
 import {leftIn} from '../core/group/group-plan.ts';
-import {
-	blockOf,
-	endsGroup,
-	groupBefore,
-	journalEnd,
-	memberAtEnd,
-	withMember,
-} from '../core/group/outcome.ts';
+import {blockOf, endsGroup, groupBefore, journalEnd, memberAtEnd, withMember} from '../core/group/outcome.ts';
 import {journalWords} from '../core/group/past-run.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../core/group/types.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
@@ -19,7 +12,7 @@ import {journalMember} from './group/journal-member.ts';
 import {askPerson} from './person.ts';
 import {doing} from './progress.ts';
 
-export type GroupExecution = {readonly plan: GroupPlan};
+type GroupExecution = {readonly plan: GroupPlan};
 
 /** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
 const holdAll = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {

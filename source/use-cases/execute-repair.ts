@@ -5,13 +5,13 @@ import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {executeWrites} from './execute-writes.ts';
-import {rehearseRepair} from './rehearse-repair.ts';
 import {loadHistoryOrNone} from './load-history.ts';
+import {rehearseRepair} from './rehearse-repair.ts';
 import {savedLogs} from './repair/saved-logs.ts';
 import {repairSource} from './writes/repair-source.ts';
 
 /** A confirmed repair plan and the options needed to rebuild it. */
-export type RepairExecution = {readonly plan: Plan; readonly choice: RepairChoice};
+type RepairExecution = {readonly plan: Plan; readonly choice: RepairChoice};
 
 export async function * executeRepair(session: Session, {plan, choice}: RepairExecution, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;

@@ -1,14 +1,14 @@
 import type {RollbackOutcome} from '../core/plan/outcome.ts';
-import {flagsOf} from '../core/policy/policy.ts';
 import {acknowledgedCodes} from '../core/plan/reasons.ts';
 import {rollbackJudge} from '../core/plan/rollback-judge.ts';
 import type {RollbackPlan} from '../core/plan/types.ts';
+import {flagsOf} from '../core/policy/policy.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {executeHelm} from './helm-run/execute-helm.ts';
 import {rehearseRollback} from './rehearse-rollback.ts';
 
-export type ExecutionInput = {readonly plan: RollbackPlan};
+type ExecutionInput = {readonly plan: RollbackPlan};
 
 /**
  * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same target, acknowledgements and

@@ -1,8 +1,8 @@
 import {acknowledgedCodes} from '../core/plan/reasons.ts';
-import {flagsOf} from '../core/policy/policy.ts';
 import {uninstallJudge} from '../core/plan/uninstall/judge.ts';
 import type {BringBackPlan, UninstallOutcome, UninstallPlan} from '../core/plan/uninstall/types.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
+import {flagsOf} from '../core/policy/policy.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {executeWrites} from './execute-writes.ts';

@@ -1,5 +1,5 @@
-import {acknowledgedCodes} from '../core/plan/reasons.ts';
 import type {UnlockWay} from '../core/command/unlock-way.ts';
+import {acknowledgedCodes} from '../core/plan/reasons.ts';
 import type {Plan} from '../core/plan/types.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
 import type {Session} from '../ports/session.ts';
@@ -8,7 +8,7 @@ import {executeWrites} from './execute-writes.ts';
 import {rehearseUnlock} from './rehearse-unlock.ts';
 import {plannedChanges} from './writes/write-source.ts';
 
-export type UnlockExecution = {readonly plan: Plan; readonly way: UnlockWay};
+type UnlockExecution = {readonly plan: Plan; readonly way: UnlockWay};
 
 export async function * executeUnlock(session: Session, {plan, way}: UnlockExecution, signal: AbortSignal): Steps<WriteOutcome> {
 	const {release: {namespace, name}} = plan;

@@ -4,12 +4,7 @@ import {standingReasons} from '../core/plan/reasons.ts';
 import type {Plan} from '../core/plan/types.ts';
 import {missingWrites, writesDone, writesStopped} from '../core/plan/writes/ending.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
-import {
-	fail,
-	ok,
-	type Problem,
-	type Result,
-} from '../core/problem/problem.ts';
+import {fail, ok, type Problem, type Result} from '../core/problem/problem.ts';
 import type {BackupFile} from '../ports/file-system.ts';
 import type {LedgerWriter} from '../ports/ledger-writer.ts';
 import type {Session} from '../ports/session.ts';
@@ -26,7 +21,7 @@ import {movedBeside, runWrites, type Written} from './writes/run-writes.ts';
 import type {WriteSource} from './writes/write-source.ts';
 
 /** A confirmed plan, a function that rebuilds it, and the source of the record content to write. */
-export type WritesInput = Confirmed & {
+type WritesInput = Confirmed & {
 	readonly source: WriteSource;
 	/** Returns extra files to include in the backup. An error aborts the plan before the first write. */
 	readonly beside?: (plan: Plan) => Promise<Result<readonly BackupFile[]>>;

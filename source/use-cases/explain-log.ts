@@ -17,7 +17,7 @@ const part = 256 * 1024;
 const cutIt = (call: string): string => `Pass only the end of the log: \`tail -n 100000 FILE | helm-triage ${call}\`.`;
 
 /** `path` is a log file or `-`. `call` is the subcommand that error hints suggest for reading standard input. */
-export type LogInput = {readonly path: string; readonly call?: string};
+type LogInput = {readonly path: string; readonly call?: string};
 
 const plain = 'explain -';
 

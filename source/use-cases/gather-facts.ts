@@ -1,5 +1,5 @@
-import {judgeLock} from '../core/ledger/judge-lock.ts';
 import type {HelmFound} from '../core/helm/found.ts';
+import {judgeLock} from '../core/ledger/judge-lock.ts';
 import {lockTimeout} from '../core/policy/lock-timeout.ts';
 import {policiesFor} from '../core/policy/policy-for.ts';
 import {known, notAsked, type Known} from '../core/problem/known.ts';
@@ -27,14 +27,14 @@ const helmHere = async ({helm}: Asking, signal: AbortSignal): Promise<Known<Helm
 export type ToldFacts = Pick<Facts, 'log' | 'elsewhere'>;
 
 /** Evidence about whether the Helm client that holds the lock is still running. */
-export type ClientFacts = Pick<Facts, 'samples' | 'runners' | 'ownRun'>;
+type ClientFacts = Pick<Facts, 'samples' | 'runners' | 'ownRun'>;
 
-export const noClient: ClientFacts = {samples: notAsked, runners: notAsked, ownRun: notAsked};
+const noClient: ClientFacts = {samples: notAsked, runners: notAsked, ownRun: notAsked};
 
-export const nothingTold: ToldFacts = {log: notAsked, elsewhere: notAsked};
+const nothingTold: ToldFacts = {log: notAsked, elsewhere: notAsked};
 
 /** Facts that the caller has already collected. */
-export type Gathered = {readonly live?: LiveFacts; readonly around?: AroundFacts; readonly remains?: Facts['remains']; readonly told?: ToldFacts; readonly client?: ClientFacts};
+type Gathered = {readonly live?: LiveFacts; readonly around?: AroundFacts; readonly remains?: Facts['remains']; readonly told?: ToldFacts; readonly client?: ClientFacts};
 
 /**
  * Assembles the input to the runbook rules: history, live resources, lock state, owners, the local Helm version and log

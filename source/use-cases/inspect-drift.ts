@@ -5,11 +5,12 @@ import type {Steps} from '../ports/step.ts';
 import {chooseRevision} from './drift/choose-revision.ts';
 import {compareRelease} from './drift/compare-release.ts';
 import type {ReleaseQuery} from './find-release.ts';
-import {lookOnce, type Look} from './look-once.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
+import {lookOnce} from './look-once.ts';
+import type {Look} from './look.ts';
 import {inside} from './progress.ts';
 
-export type DriftQuery = ReleaseQuery & {
+type DriftQuery = ReleaseQuery & {
 	/** Null selects the deployed revision, or the latest if none is deployed. */
 	readonly revision: number | null;
 	/** Uses a server-side dry run instead of a local comparison. */

@@ -10,8 +10,8 @@ import {readLogs} from './health/read-logs.ts';
 import {readNeighbours, type ReadNeighbours} from './health/read-neighbours.ts';
 import type {HealthTarget} from './health/target.ts';
 import {createTeacher} from './health/teach.ts';
-import type {Unread} from './unread.ts';
 import {inside} from './progress.ts';
+import type {Unread} from './unread.ts';
 
 /** Health by resource address, and the data that could not be read. */
 export type InspectedHealth = {

@@ -7,7 +7,7 @@ import type {Session} from '../ports/session.ts';
 import type {Step, Steps} from '../ports/step.ts';
 import {asKnown, readRecords} from './read-records.ts';
 
-export type ListInput = {
+type ListInput = {
 	/** Null lists all accessible namespaces. */
 	readonly namespace: string | null;
 	/** Also decodes the latest record of each release and verifies it against its labels. */
@@ -15,7 +15,7 @@ export type ListInput = {
 };
 
 /** Releases sorted by severity, and the underlying listing with any read errors. */
-export type ListedReleases = {
+type ListedReleases = {
 	readonly rows: readonly ReleaseRow[];
 	readonly listing: LedgerListing;
 };

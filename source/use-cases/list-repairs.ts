@@ -1,6 +1,6 @@
-import type {RepairOffer} from '../core/plan/repair/types.ts';
-import {repairOffers} from '../core/plan/repair/fixes.ts';
 import type {ReleaseReference} from '../core/ledger/types.ts';
+import {repairOffers} from '../core/plan/repair/fixes.ts';
+import type {RepairOffer} from '../core/plan/repair/types.ts';
 import {ok} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
@@ -8,7 +8,7 @@ import type {ReleaseQuery} from './find-release.ts';
 import {inside} from './progress.ts';
 import {readFacts} from './triage-release.ts';
 
-export type Repairs = {readonly release: ReleaseReference; readonly offers: readonly RepairOffer[]};
+type Repairs = {readonly release: ReleaseReference; readonly offers: readonly RepairOffer[]};
 
 /** Lists the repairs that apply to a release, each with its evidence, effect and command. */
 export async function * listRepairs(session: Session, {namespace, name}: ReleaseQuery, signal: AbortSignal): Steps<Repairs> {

@@ -1,17 +1,15 @@
 import type {History} from '../core/ledger/types.ts';
 import type {ObjectName} from '../core/manifest/address.ts';
-import {fail, type Result} from '../core/problem/problem.ts';
+import type {StoredApis} from '../core/manifest/stored-apis.ts';
 import type {ManifestDocument} from '../core/manifest/types.ts';
-import {notAsked} from '../core/problem/known.ts';
-import type {Facts} from '../core/runbook/types.ts';
+import {notAsked, type Known} from '../core/problem/known.ts';
+import {fail, type Result} from '../core/problem/problem.ts';
 import type {Cluster, LiveAnswer} from '../ports/cluster.ts';
 import type {HelmRunner} from '../ports/helm-runner.ts';
 import type {Session} from '../ports/session.ts';
 import {readApis} from './around/read-apis.ts';
 import type {Look} from './look.ts';
 import {readDocuments} from './read-documents.ts';
-
-export type {Look} from './look.ts';
 
 const keyOf = (value: object): string => JSON.stringify(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1));
 
@@ -68,7 +66,7 @@ const findOnce = (helm: HelmRunner): HelmRunner => {
  */
 export const lookOnce = (session: Session): Look => {
 	const documents = remembering<readonly ManifestDocument[]>();
-	const apis = remembering<Facts['apis'], History>();
+	const apis = remembering<Known<StoredApis>, History>();
 	const cluster = session.cluster === null ? null : readOnce(session.cluster);
 	const look: Look = {
 		...session,

@@ -1,6 +1,7 @@
 import type {History} from '../core/ledger/types.ts';
+import type {StoredApis} from '../core/manifest/stored-apis.ts';
 import type {ManifestDocument} from '../core/manifest/types.ts';
-import type {Facts} from '../core/runbook/types.ts';
+import type {Known} from '../core/problem/known.ts';
 import type {Session} from '../ports/session.ts';
 
 /** A session that caches reads for a single inspection of one release. */
@@ -8,5 +9,5 @@ export type Look = Session & {
 	/** Parses a manifest, caching the result by its text. */
 	readonly documents: (manifest: string, signal: AbortSignal) => Promise<readonly ManifestDocument[]>;
 	/** Finds APIs in the history that the cluster no longer serves. Returns `not-asked` without a cluster. */
-	readonly apis: (history: History, signal: AbortSignal) => Promise<Facts['apis']>;
+	readonly apis: (history: History, signal: AbortSignal) => Promise<Known<StoredApis>>;
 };

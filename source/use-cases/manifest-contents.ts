@@ -7,7 +7,7 @@ import type {Step} from '../ports/step.ts';
 import {readDocuments} from './read-documents.ts';
 
 /** A resource in a stored manifest, or a document that Helm cannot build. */
-export type ContainedObject = {
+type ContainedObject = {
 	/** For example `Deployment.apps/NAMESPACE/NAME`. Null if the document has no name or uses `generateName`. */
 	readonly address: string | null;
 	/** The template path from the `# Source:` comment, if present. */

@@ -1,7 +1,7 @@
+import type {JournalEntry} from '../core/journal/journal-text.ts';
 import type {ReleaseReference} from '../core/ledger/types.ts';
 import type {Result} from '../core/problem/problem.ts';
 import {utc} from '../core/text/times.ts';
-import type {JournalEntry} from '../ports/file-system.ts';
 import type {Session} from '../ports/session.ts';
 import {personOf} from './person.ts';
 

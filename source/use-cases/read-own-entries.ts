@@ -1,3 +1,4 @@
+import type {JournalEntry} from '../core/journal/journal-text.ts';
 import type {ReleaseReference} from '../core/ledger/types.ts';
 import {isStart} from '../core/lock/own-run.ts';
 import {stateNow} from '../core/plan/ending.ts';
@@ -6,7 +7,7 @@ import {readSaved} from '../core/plan/undo/saved-records.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
 import {actsOf, type Act} from '../core/report/acts.ts';
 import {entriesOf} from '../core/report/own-entries.ts';
-import type {HelmLog, JournalEntry} from '../ports/file-system.ts';
+import type {HelmLog} from '../ports/file-system.ts';
 import type {Session} from '../ports/session.ts';
 import {decodeSaved} from './decode-saved.ts';
 import {loadHistoryOrNone} from './load-history.ts';

@@ -52,7 +52,7 @@ const readOne = async (session: Reading, object: StoredObject, signal: AbortSign
 	return read.problem.code === 'forbidden' ? ok({record: known, unread: read.problem}) : read;
 };
 
-export type ReadRecords = {
+type ReadRecords = {
 	readonly records: readonly LedgerRecord[];
 	readonly unread: readonly Problem[];
 };

@@ -1,8 +1,8 @@
-import {printYaml} from '../core/print/yaml.ts';
 import type {ReleaseReference} from '../core/ledger/types.ts';
+import {printYaml} from '../core/print/yaml.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
-import type {Fault} from '../core/record/types.ts';
 import {isMapping} from '../core/record/json-kinds.ts';
+import type {Fault} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {noteAct, type NotedAct} from './note-act.ts';
@@ -21,7 +21,7 @@ export type RecoverInput = {
 	readonly person: string | null;
 };
 
-export type RecoveredValues = {
+type RecoveredValues = {
 	readonly release: ReleaseReference;
 	readonly file: string;
 	/** The number of top-level keys. */

@@ -1,8 +1,8 @@
+import {readHistory} from '../core/ledger/read-history.ts';
 import {adoptPlan} from '../core/plan/adopt/adopt-plan.ts';
 import type {AdoptChoice, AdoptFacts, AdoptPlan} from '../core/plan/adopt/types.ts';
-import {readHistory} from '../core/ledger/read-history.ts';
-import {counted} from '../core/text/plural.ts';
 import {ok, type Problem, type Result} from '../core/problem/problem.ts';
+import {counted} from '../core/text/plural.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {readAdoptObjects} from './adopt/read-objects.ts';
@@ -16,7 +16,7 @@ import {readFacts, type ReleaseFacts} from './triage-release.ts';
 import {withRights} from './writes/with-rights.ts';
 
 /** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
-export type AdoptInput = ReleaseQuery & AdoptChoice & {
+type AdoptInput = ReleaseQuery & AdoptChoice & {
 	readonly sources: AdoptSources;
 	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];

@@ -14,10 +14,8 @@ import {rehearseMember} from './group/rehearse-member.ts';
 import {doing, type Progress} from './progress.ts';
 import {interrupted} from './rehearsed.ts';
 
-export type {GroupRequest} from './group/locate.ts';
-
 /** A blocker that the user acknowledged for one release of a group. */
-export type GroupAcknowledgement = {
+type GroupAcknowledgement = {
 	/** `NAMESPACE/NAME`. */
 	readonly release: string;
 	readonly code: string;

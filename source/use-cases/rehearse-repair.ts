@@ -1,10 +1,10 @@
 import {isElsewhere} from '../core/ledger/elsewhere.ts';
+import type {History} from '../core/ledger/types.ts';
+import {groupOf} from '../core/manifest/address.ts';
+import type {ServedNow} from '../core/manifest/convert/map-versions.ts';
 import {repairPlan, type RepairPlan} from '../core/plan/repair/repair-plan.ts';
 import type {RepairChoice, RepairFacts} from '../core/plan/repair/types.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
-import {groupOf} from '../core/manifest/address.ts';
-import type {ServedNow} from '../core/manifest/convert/map-versions.ts';
-import type {History} from '../core/ledger/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Step, Steps} from '../ports/step.ts';
 import type {ReleaseQuery} from './find-release.ts';
@@ -12,12 +12,12 @@ import {identify} from './identify.ts';
 import {lookOnce} from './look-once.ts';
 import {doing, inside} from './progress.ts';
 import {rehearsed} from './rehearsed.ts';
-import {sameNames} from './same-names.ts';
 import {readFound} from './repair/read-found.ts';
+import {sameNames} from './same-names.ts';
 import {readFacts} from './triage-release.ts';
 import {withRights} from './writes/with-rights.ts';
 
-export type RepairInput = ReleaseQuery & {
+type RepairInput = ReleaseQuery & {
 	readonly choice: RepairChoice;
 	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];

@@ -1,31 +1,32 @@
 import {noSurroundings} from '../core/drift/fold.ts';
 import {methodOf, revisionOf, type RollbackFacts} from '../core/plan/facts.ts';
 import {isRollbackHook} from '../core/plan/hooks.ts';
-import type {PolicyFlags} from '../core/policy/policy.ts';
 import {rehearseObjects} from '../core/plan/rehearsal/rehearse-objects.ts';
 import {changesOf, rollbackPlanOf} from '../core/plan/rollback-plan.ts';
 import type {PlannedObject, RollbackPlan} from '../core/plan/types.ts';
 import {policyFor} from '../core/policy/policy-for.ts';
+import type {PolicyFlags} from '../core/policy/policy.ts';
 import {known, notAsked, unreadable} from '../core/problem/known.ts';
 import {fail} from '../core/problem/problem.ts';
-import {recommendRevision} from '../core/runbook/recommend.ts';
 import type {Release} from '../core/record/types.ts';
+import {recommendRevision} from '../core/runbook/recommend.ts';
 import {counted} from '../core/text/plural.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
+import {autoscalersOf} from './drift/read-neighbours.ts';
 import {findHelm} from './helm-run/find-helm.ts';
 import {readDenied, type Touched} from './helm-run/read-denied.ts';
 import {identify} from './identify.ts';
-import {autoscalersOf} from './drift/read-neighbours.ts';
+import {lookOnce} from './look-once.ts';
+import type {Look} from './look.ts';
+import {doing, inside, type Progress} from './progress.ts';
+import {readHookDocuments} from './read-documents.ts';
+import {rehearsed} from './rehearsed.ts';
 import {readHookObjects} from './rollback/read-hook-objects.ts';
 import {readLive} from './rollback/read-live.ts';
 import {readRunning} from './rollback/read-running.ts';
 import {tryWrites} from './rollback/try-writes.ts';
-import {lookOnce, type Look} from './look-once.ts';
 import {readFacts} from './triage-release.ts';
-import {doing, inside, type Progress} from './progress.ts';
-import {readHookDocuments} from './read-documents.ts';
-import {rehearsed} from './rehearsed.ts';
 
 export type RehearsalInput = {
 	/** Null means the current namespace. */

@@ -1,10 +1,10 @@
 import {dependentsOf} from '../core/group/dependencies.ts';
-import type {PolicyFlags} from '../core/policy/policy.ts';
 import {bringBackPlan} from '../core/plan/uninstall/bring-back.ts';
 import type {UninstallFacts} from '../core/plan/uninstall/facts.ts';
 import type {BringBackPlan, UninstallPlan} from '../core/plan/uninstall/types.ts';
 import {uninstallPlan} from '../core/plan/uninstall/uninstall-plan.ts';
 import {policyFor} from '../core/policy/policy-for.ts';
+import type {PolicyFlags} from '../core/policy/policy.ts';
 import {notAsked} from '../core/problem/known.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
@@ -31,7 +31,7 @@ export type UninstallInput = ReleaseQuery & {
 	readonly flags: PolicyFlags;
 };
 
-export type BringBackInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
+type BringBackInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
 
 /** Reads the release's history, lock state and owners, and everything that an uninstall would affect. */
 async function * readUninstall(session: Session, input: UninstallInput, signal: AbortSignal): AsyncGenerator<Progress, Result<UninstallFacts>, void> {

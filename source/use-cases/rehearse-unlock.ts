@@ -1,5 +1,5 @@
-import {lockedRecord, type UnlockFacts} from '../core/plan/unlock/facts.ts';
 import type {UnlockWay} from '../core/command/unlock-way.ts';
+import {lockedRecord, type UnlockFacts} from '../core/plan/unlock/facts.ts';
 import {unlockPlan, type UnlockPlan} from '../core/plan/unlock/unlock-plan.ts';
 import {completionOf} from '../core/runbook/complete.ts';
 import {whyNotSetAside} from '../core/runbook/set-aside.ts';
@@ -13,7 +13,7 @@ import {rehearsed} from './rehearsed.ts';
 import {readFacts} from './triage-release.ts';
 import {withRights} from './writes/with-rights.ts';
 
-export type UnlockInput = ReleaseQuery & {
+type UnlockInput = ReleaseQuery & {
 	readonly way: UnlockWay;
 	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];

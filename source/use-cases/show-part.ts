@@ -1,11 +1,11 @@
-import {computedValues} from '../core/record/computed-values.ts';
 import type {History, ReleaseReference, Revision} from '../core/ledger/types.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
+import {computedValues} from '../core/record/computed-values.ts';
+import {isList, isMapping} from '../core/record/json-kinds.ts';
+import {parseJson} from '../core/record/parse-json.ts';
 import type {Fault, JsonValue, Release} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
-import {isList, isMapping} from '../core/record/json-kinds.ts';
-import {parseJson} from '../core/record/parse-json.ts';
 import {choose, unreadable} from './choose-revision.ts';
 import {loadHistory} from './load-history.ts';
 import {manifestContents, type ManifestContents} from './manifest-contents.ts';

@@ -13,10 +13,11 @@ import {showsRecords} from './around/shows-records.ts';
 import {nothingLive, readLiveFacts} from './drift/live-facts.ts';
 import type {ReleaseQuery} from './find-release.ts';
 import {gatherFacts, type ToldFacts} from './gather-facts.ts';
-import {lookOnce, type Look} from './look-once.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
 import {readOwnRun} from './lock/read-own-run.ts';
 import {readRunners} from './lock/read-runners.ts';
+import {lookOnce} from './look-once.ts';
+import type {Look} from './look.ts';
 import {inside} from './progress.ts';
 import {sameNames} from './same-names.ts';
 

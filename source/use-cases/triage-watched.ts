@@ -1,6 +1,6 @@
 import {compareSamples} from '../core/lock/movement.ts';
-import {watching} from '../core/lock/words.ts';
 import type {Sample, Samples} from '../core/lock/types.ts';
+import {watching} from '../core/lock/words.ts';
 import {known, type Known} from '../core/problem/known.ts';
 import {fail, type Result} from '../core/problem/problem.ts';
 import {actEnd, actsOf} from '../core/report/acts.ts';

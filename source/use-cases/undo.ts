@@ -1,10 +1,10 @@
+import type {LedgerRecord, ReleaseReference} from '../core/ledger/types.ts';
 import {acknowledgedCodes} from '../core/plan/reasons.ts';
 import {readSaved, type Backup} from '../core/plan/undo/saved-records.ts';
 import {undoPlan, type UndoFacts, type UndoPlan} from '../core/plan/undo/undo-plan.ts';
-import {recordNameIn} from '../core/plan/writes/record-address.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
+import {recordNameIn} from '../core/plan/writes/record-address.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
-import type {LedgerRecord, ReleaseReference} from '../core/ledger/types.ts';
 import type {Session} from '../ports/session.ts';
 import type {Steps} from '../ports/step.ts';
 import {decodeSaved} from './decode-saved.ts';
@@ -17,7 +17,7 @@ import {readLive} from './rollback/read-live.ts';
 import {withRights} from './writes/with-rights.ts';
 import type {WriteSource} from './writes/write-source.ts';
 
-export type UndoInput = {readonly id: string; readonly acknowledge: readonly string[]};
+type UndoInput = {readonly id: string; readonly acknowledge: readonly string[]};
 
 type ReadBackup = {readonly backup: Backup; readonly records: readonly LedgerRecord[]};
 

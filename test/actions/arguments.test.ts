@@ -1,16 +1,10 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {
-	adoptCommand,
-	quoteCommand,
-	repairCommand,
-	takeAwayCommand,
-	unlockCommand,
-} from '../../source/core/command/command.ts';
+import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
+import {adoptCommand, quoteCommand, repairCommand, takeAwayCommand, unlockCommand} from '../../source/core/command/command.ts';
 import {drained} from '../../source/use-cases/progress.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
-import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
 import {demoSession} from '../drive/demo-session.ts';
 
 const release = {namespace: 'payments', name: 'api'};

@@ -1,6 +1,6 @@
 import {compose} from '../../source/composition.ts';
-import type {Session} from '../../source/ports/session.ts';
 import type {SessionOptions} from '../../source/ports/session-options.ts';
+import type {Session} from '../../source/ports/session.ts';
 
 /** What a session is made from where no flag was given, changed by what a test says. */
 export const sessionOptions = (options: Partial<SessionOptions> = {}): SessionOptions => ({

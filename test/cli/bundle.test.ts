@@ -2,8 +2,8 @@
 import {readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
-import {stringify} from 'yaml';
 import {afterAll, describe, expect, it} from 'vitest';
+import {stringify} from 'yaml';
 import {version} from '../../source/cli/version.ts';
 import {buildBundle, runBundle, type ProcessOptions} from './bundle.ts';
 import {configMapOf, layersOf, releaseText, secretOf, service} from './records.ts';

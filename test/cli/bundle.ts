@@ -4,7 +4,7 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 
-const root = path.join(import.meta.dirname, '..', '..');
+const root = path.join(import.meta.dirname, '../..');
 
 /** The published program, built afresh into a folder of its own, so that a test needs no build before it and leaves none behind. */
 export type Bundle = {

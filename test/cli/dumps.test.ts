@@ -2,13 +2,7 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseAllDocuments, stringify} from 'yaml';
 import {recordingOf} from '../build/recording.ts';
 import {createFolder} from './folder.ts';

@@ -1,7 +1,7 @@
 import type {Worlds} from '../../source/cli/call.ts';
-import type {Session} from '../../source/ports/session.ts';
 import {ok} from '../../source/core/problem/problem.ts';
 import type {SessionOptions} from '../../source/ports/session-options.ts';
+import type {Session} from '../../source/ports/session.ts';
 
 const unused = async (): Promise<never> => {
 	throw new Error('Only a world was to be opened.');

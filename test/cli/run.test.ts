@@ -2,8 +2,8 @@
 import {describe, expect, it} from 'vitest';
 import type {Worlds} from '../../source/cli/call.ts';
 import {runEvery} from '../../source/cli/every-command.ts';
-import type {Session} from '../../source/ports/session.ts';
 import {fail} from '../../source/core/problem/problem.ts';
+import type {Session} from '../../source/ports/session.ts';
 import {createHost, runCli, type HostOptions} from './host.ts';
 
 const broken = async (): Promise<never> => {

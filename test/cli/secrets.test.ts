@@ -3,7 +3,9 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {leaksIn, plantedObject, plantedSecrets} from '../plant/secrets.ts';
+import {leaksIn} from '../plant/leaks.ts';
+import {plantedObject} from '../plant/release.ts';
+import {plantedSecrets} from '../plant/values.ts';
 import {createFolder} from './folder.ts';
 import {runCli, type HostOptions} from './host.ts';
 

@@ -2,13 +2,13 @@
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {describe, expect, inject, it} from 'vitest';
-import {built} from './harness/built.ts';
 import {endOfLog} from './harness/audit-log.ts';
-import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
-import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {requestsSince} from './harness/audited-writes.ts';
+import {built} from './harness/built.ts';
+import {helmHistory} from './harness/helm-history.ts';
 import {programOn, type Program} from './harness/program.ts';
+import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
+import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 
 const bundle = built();
 

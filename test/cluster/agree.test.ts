@@ -97,7 +97,7 @@ const isAsRecorded = async (trial: Trial, major: Major, {name, release, bulky}: 
 		return;
 	}
 
-	const text = await readFile(path.join(import.meta.dirname, '..', '..', 'fixtures', 'scenarios', `${name}-helm${major}`, 'expected.json'), 'utf8');
+	const text = await readFile(path.join(import.meta.dirname, '../../fixtures/scenarios', `${name}-helm${major}`, 'expected.json'), 'utf8');
 	const {helm: {history}} = JSON.parse(text) as {helm: {history: readonly HelmRevision[] | {error: string}}};
 	const {stdout, exitCode} = await trial.helm(major, ['history', release, '-o', 'json', '--max=1000'], {mayFail: true});
 	const states = (revisions: readonly HelmRevision[]): readonly string[] => revisions.map(({revision, status}) => `${revision} ${status}`);

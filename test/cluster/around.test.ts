@@ -1,12 +1,5 @@
 /** What stands around a release on a real API server: what a restricted person may do, a namespace that cannot go, a webhook that nobody answers for, objects that nobody's record lists. */
-import {
-	afterAll,
-	beforeAll,
-	describe,
-	expect,
-	inject,
-	it,
-} from 'vitest';
+import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {Facts, Triage} from '../../source/core/runbook/types.ts';
 import {readAround} from '../../source/use-cases/around/read-around.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
@@ -15,12 +8,7 @@ import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {sessionOn} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
-import {
-	apply,
-	chart,
-	until,
-	type Trial,
-} from './harness/trial.ts';
+import {apply, chart, until, type Trial} from './harness/trial.ts';
 
 const {signal} = new AbortController();
 let trial: Trial;

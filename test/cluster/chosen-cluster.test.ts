@@ -1,24 +1,17 @@
 /** Nothing is read from one cluster and written to another, however a cluster is chosen, and whatever becomes of the kubeconfig meanwhile. */
+import {mkdir} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
-import {mkdir} from 'node:fs/promises';
 import {execa} from 'execa';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
 import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
-import {runBundle} from '../cli/bundle.ts';
 import {composed} from '../build/session-options.ts';
+import {runBundle} from '../cli/bundle.ts';
 import {drain} from '../scenarios/drain.ts';
+import {askedSince, ends, newestRevision, openTwoClusters, type Name, type TwoClusters} from './chosen/two-clusters.ts';
 import {built} from './harness/built.ts';
 import {majors, until} from './harness/trial.ts';
-import {
-	askedSince,
-	ends,
-	newestRevision,
-	openTwoClusters,
-	type Name,
-	type TwoClusters,
-} from './chosen/two-clusters.ts';
 
 /** A way of choosing: its environment and flags, and where it leads. `flags` are ours; `helmFlags` say the same to Helm. */
 type Way = {

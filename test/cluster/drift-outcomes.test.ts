@@ -3,7 +3,6 @@ import {beforeAll, describe, expect, inject, it} from 'vitest';
 import {blameOf} from '../../source/core/drift/fields/blame.ts';
 import {readManagedFields} from '../../source/core/drift/fields/managed-fields.ts';
 import {oursOf} from '../../source/core/drift/fields/ours.ts';
-import {covers, sameValue} from '../../source/core/record/same-value.ts';
 import {valueAt} from '../../source/core/drift/fields/steps.ts';
 import {asServed} from '../../source/core/drift/next/as-served.ts';
 import {plannedMethods} from '../../source/core/drift/next/method.ts';
@@ -12,19 +11,13 @@ import {isTyped} from '../../source/core/drift/next/typed.ts';
 import type {WriteContext} from '../../source/core/drift/next/types.ts';
 import {printPath} from '../../source/core/drift/path.ts';
 import type {OutcomeWord} from '../../source/core/drift/types.ts';
+import {covers, sameValue} from '../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Case, Document, Looked} from './drift-outcomes/case.ts';
 import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';
 import {workloadCases} from './drift-outcomes/cases-workloads.ts';
-import {
-	essence,
-	isNamed,
-	run,
-	subjectOf,
-	type Mode,
-	type Ran,
-} from './drift-outcomes/run.ts';
+import {essence, isNamed, run, subjectOf, type Mode, type Ran} from './drift-outcomes/run.ts';
 import {openTrial} from './harness/trial.ts';
 
 const cases: readonly Case[] = [...plainCases, ...workloadCases, ...otherCases];

@@ -1,19 +1,12 @@
 /** Several releases as one decision on a real cluster: rehearsed, run with a failure in the middle, stopped, gone on with, killed in between, and uninstalled the other way round. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
-import {built} from './harness/built.ts';
+import {atPoint, names, openShop, signalAt, type Name, type Shop} from './group/shop.ts';
 import {endOfLog} from './harness/audit-log.ts';
+import {requestsSince} from './harness/audited-writes.ts';
+import {built} from './harness/built.ts';
 import {journalOf} from './harness/journal.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {majors, recordStatus, until, type Trial} from './harness/trial.ts';
-import {
-	atPoint,
-	names,
-	openShop,
-	signalAt,
-	type Name,
-	type Shop,
-} from './group/shop.ts';
-import {requestsSince} from './harness/audited-writes.ts';
 
 type Ends = {readonly outcome: {readonly stopped: boolean; readonly releases: ReadonlyArray<{readonly release: {readonly name: string}; readonly state: string; readonly why: string | null}>}};
 

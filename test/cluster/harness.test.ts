@@ -1,5 +1,5 @@
 /** The harness itself: it finds programs or says what is missing, starts a cluster, and leaves nothing behind, however it ends. */
-import {type ChildProcess, spawn} from 'node:child_process';
+import {spawn, type ChildProcess} from 'node:child_process';
 import {existsSync, readFileSync} from 'node:fs';
 import {mkdtemp, rm} from 'node:fs/promises';
 import {connect} from 'node:net';
@@ -13,7 +13,7 @@ import {isOwnCluster} from './harness/start-trial.ts';
 import {serves} from './harness/tools.ts';
 import {until} from './harness/trial.ts';
 
-const script = path.join(import.meta.dirname, '..', '..', 'scripts', 'cluster.ts');
+const script = path.join(import.meta.dirname, '../../scripts/cluster.ts');
 
 let scratch: string;
 

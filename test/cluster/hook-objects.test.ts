@@ -4,13 +4,7 @@ import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {startTrial} from './harness/start-trial.ts';
-import {
-	chart,
-	majors,
-	type Major,
-	type Trial,
-	until,
-} from './harness/trial.ts';
+import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {rehearsed, sessionFor} from './rehearsal/prove.ts';
 
 type Mode = {readonly name: string; readonly major: Major; readonly flags: readonly string[]; readonly isServerSide: boolean};

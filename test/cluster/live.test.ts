@@ -1,12 +1,5 @@
 /** Live objects of a real API server: read, listed, tried and logged by the product's own session. */
-import {
-	afterAll,
-	beforeAll,
-	describe,
-	expect,
-	inject,
-	it,
-} from 'vitest';
+import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {ObjectName} from '../../source/core/manifest/address.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {ApplyAnswer, Cluster} from '../../source/ports/cluster.ts';

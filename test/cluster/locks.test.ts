@@ -1,26 +1,14 @@
 /** What the real Helm leaves behind when it is killed, and what is said of it and of a client that lives, while the cluster runs. */
-import {
-	afterAll,
-	beforeAll,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Triage} from '../../source/core/runbook/types.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {triageWatched} from '../../source/use-cases/triage-watched.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {
-	killedInHook,
-	killedInstall,
-	killedRollback,
-	killedUpgrade,
-	lockIncidents,
-} from './incidents/locks.ts';
-import {operationIncidents} from './incidents/operations.ts';
 import {sessionOn} from './harness/session.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {apply, chart, majors, recordStatus, until, type Trial} from './harness/trial.ts';
+import {killedInHook, killedInstall, killedRollback, killedUpgrade, lockIncidents} from './incidents/locks.ts';
+import {operationIncidents} from './incidents/operations.ts';
 
 const {signal} = new AbortController();
 

@@ -4,17 +4,9 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import type {Ended} from '../cli/bundle.ts';
 import {built} from './harness/built.ts';
-import {inTrial} from './harness/start-trial.ts';
-import {
-	apply,
-	chart,
-	majors,
-	recordStatus,
-	until,
-	type Major,
-	type Trial,
-} from './harness/trial.ts';
 import {programOn, type PrintedPlan} from './harness/program.ts';
+import {inTrial} from './harness/start-trial.ts';
+import {apply, chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 
 const bundle = built();
 

@@ -1,30 +1,14 @@
 /** What a rehearsal says of a rollback, proved by doing it: what is created and deleted by the API server's audit log, what is changed by the objects themselves. */
-import {
-	beforeAll,
-	describe,
-	expect,
-	inject,
-	it,
-} from 'vitest';
+import {beforeAll, describe, expect, inject, it} from 'vitest';
 import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';
 import {workloadCases} from './drift-outcomes/cases-workloads.ts';
 import {makeCases, type Mode} from './drift-outcomes/run.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
-import {
-	chart,
-	majors,
-	openTrial,
-	type Trial,
-} from './harness/trial.ts';
+import {chart, majors, openTrial, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {restrict} from './incidents/around.ts';
-import {
-	prove,
-	rehearsed,
-	sessionFor,
-	type Proof,
-} from './rehearsal/prove.ts';
+import {prove, rehearsed, sessionFor, type Proof} from './rehearsal/prove.ts';
 import {situations} from './rehearsal/situations.ts';
 
 /** Long enough for hooks and patches, and no wait for pods that never get ready. */

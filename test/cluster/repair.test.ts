@@ -1,16 +1,16 @@
 /** Repairs the records of real incidents by the way that triage recommends, through the command line, puts them back and repairs them again, and has both Helms work on what was written. */
 import {describe, expect, inject, it} from 'vitest';
 import {toGoJson} from '../../source/core/record/go-json.ts';
-import {built} from './harness/built.ts';
 import {endOfLog} from './harness/audit-log.ts';
+import {requestsSince} from './harness/audited-writes.ts';
+import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
+import {programOn, type Program} from './harness/program.ts';
+import {bodyOf, contentOf, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
+import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {defineWidgets, groupOf, removeBeta, widgets} from './incidents/around.ts';
-import {requestsSince} from './harness/audited-writes.ts';
-import {programOn, type Program} from './harness/program.ts';
-import {bodyOf, contentOf, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
 
 const bundle = built();
 

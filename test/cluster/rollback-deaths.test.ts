@@ -1,12 +1,12 @@
 /** The program is killed, or loses its terminal, at several points of a rollback that Helm carries out, on a real cluster. */
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {built} from './harness/built.ts';
-import {helmHistory, type HelmRevision} from './harness/helm-history.ts';
-import {startTrial} from './harness/start-trial.ts';
-import {chart, majors, until, type Trial} from './harness/trial.ts';
 import {endAt, hasEnded, isBegun, isSaved, step, type Point} from './harness/end-at.ts';
+import {helmHistory, type HelmRevision} from './harness/helm-history.ts';
 import {programOn, type Program} from './harness/program.ts';
 import {snapshots} from './harness/record-snapshot.ts';
+import {startTrial} from './harness/start-trial.ts';
+import {chart, majors, until, type Trial} from './harness/trial.ts';
 
 const bundle = built();
 const release = 'shop';

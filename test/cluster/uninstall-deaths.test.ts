@@ -2,11 +2,11 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {built} from './harness/built.ts';
-import {inTrial} from './harness/start-trial.ts';
-import {chart, majors, until, type Trial} from './harness/trial.ts';
 import {endAt, hasEnded, isBegun, isSaved, step, type Point} from './harness/end-at.ts';
 import {programOn} from './harness/program.ts';
 import {snapshots} from './harness/record-snapshot.ts';
+import {inTrial} from './harness/start-trial.ts';
+import {chart, majors, until, type Trial} from './harness/trial.ts';
 
 const release = 'shop';
 const uninstall = ['uninstall', release];

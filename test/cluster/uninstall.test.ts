@@ -2,26 +2,19 @@
 import {describe, expect, inject, it} from 'vitest';
 import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {endOfLog} from './harness/audit-log.ts';
+import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
-import {endOfLog} from './harness/audit-log.ts';
-import {
-	chart,
-	majors,
-	recordStatus,
-	until,
-	type Major,
-	type Trial,
-} from './harness/trial.ts';
+import {programOn} from './harness/program.ts';
+import {bodyOf, snapshots} from './harness/record-snapshot.ts';
+import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
+import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {guard} from './incidents/around.ts';
 import {rehearsed as rollbackRehearsed, sessionFor} from './rehearsal/prove.ts';
 import {prove, type Proof} from './uninstall/prove.ts';
 import {cannotDelete, situations} from './uninstall/situations.ts';
-import {requestsSince} from './harness/audited-writes.ts';
-import {programOn} from './harness/program.ts';
-import {bodyOf, snapshots} from './harness/record-snapshot.ts';
 
 const bundle = built();
 

@@ -1,12 +1,12 @@
 /** The program is killed, or loses its terminal, at several points of a plan of two writes, on a real cluster. */
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {built} from './harness/built.ts';
-import {startTrial} from './harness/start-trial.ts';
-import {chart, majors, recordStatus, type Trial} from './harness/trial.ts';
-import {incidents} from './incidents/all.ts';
 import {endAt, step, type Point} from './harness/end-at.ts';
 import {programOn, type Program} from './harness/program.ts';
 import {bodyOf, resetTo, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
+import {startTrial} from './harness/start-trial.ts';
+import {chart, majors, recordStatus, type Trial} from './harness/trial.ts';
+import {incidents} from './incidents/all.ts';
 
 const bundle = built();
 const release = 'api';

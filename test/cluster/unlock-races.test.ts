@@ -1,20 +1,20 @@
 /** A real Helm, kubectl, or another helm-triage writes between preview and action, and between our read and our write. Twenty runs; `HELM_TRIAGE_RACES` gives another number. */
 import process from 'node:process';
-import {beforeAll, afterAll, describe, expect, it} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {interpose, type PortCall} from '../use-cases/interposed.ts';
 import {executeUnlock} from '../../source/use-cases/execute-unlock.ts';
 import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
 import {valueOf} from '../scenarios/value-of.ts';
+import {interpose, type PortCall} from '../use-cases/interposed.ts';
+import {contentOf, resetTo, snapshots, type Snapshot} from './harness/record-snapshot.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {sessionFor} from './rehearsal/prove.ts';
-import {contentOf, resetTo, snapshots, type Snapshot} from './harness/record-snapshot.ts';
 
 const release = 'api';
 const pending = 'sh.helm.release.v1.api.v2';

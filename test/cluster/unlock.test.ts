@@ -1,15 +1,15 @@
 /** Ends real locks by each of the ways that write records alone, through the command line, and has both Helms work on what was written. */
 import {describe, expect, inject, it} from 'vitest';
+import {endOfLog} from './harness/audit-log.ts';
+import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {isOwnCluster, inTrial, sampleBy} from './harness/start-trial.ts';
+import {programOn} from './harness/program.ts';
+import {bodyOf, contentOf, rewritten, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
+import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {restrict} from './incidents/around.ts';
-import {endOfLog} from './harness/audit-log.ts';
-import {requestsSince} from './harness/audited-writes.ts';
-import {programOn} from './harness/program.ts';
-import {bodyOf, contentOf, rewritten, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
 
 const bundle = built();
 

@@ -14,14 +14,6 @@ import {createApiObjects, type ApiObjects} from './api-objects.ts';
 import {failure} from './api-replies.ts';
 import type {ApiReply, ApiRequest, ApiServerOptions, Right} from './api-types.ts';
 
-export type {
-	ApiKind,
-	ApiObject,
-	ApiReply,
-	ApiRequest,
-	ApiServerOptions,
-} from './api-types.ts';
-
 export type ApiServer = Pick<ApiObjects, 'put' | 'remove' | 'expireTokens'> & {
 	readonly url: string;
 	readonly port: number;

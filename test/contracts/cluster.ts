@@ -1,14 +1,8 @@
 /** What everything that answers for a cluster must do, whatever holds the objects. Each adapter's test calls it with its own way to hold them. */
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {ObjectName} from '../../source/core/manifest/address.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
+import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Cluster, ListQuery, LiveAnswer} from '../../source/ports/cluster.ts';
 import type {ApiKind} from './api-types.ts';
 

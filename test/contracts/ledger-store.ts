@@ -1,15 +1,9 @@
 /** What every store of records must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Driver, StoredObject} from '../../source/core/object/stored-object.ts';
+import type {Result} from '../../source/core/problem/problem.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import {encodeRelease} from '../../source/core/record/encode.ts';
-import type {Result} from '../../source/core/problem/problem.ts';
 import type {LedgerListing, LedgerScope, LedgerStore} from '../../source/ports/ledger-store.ts';
 
 /** An object as the API server shows it. */

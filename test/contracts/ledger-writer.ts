@@ -1,12 +1,6 @@
 /** What every writer of records must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
 import {Buffer} from 'node:buffer';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Driver, StoredRecord} from '../../source/core/object/stored-object.ts';
 import type {LedgerStore} from '../../source/ports/ledger-store.ts';
 import type {LedgerWriter} from '../../source/ports/ledger-writer.ts';

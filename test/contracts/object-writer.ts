@@ -1,14 +1,8 @@
 /** What every writer of live objects must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
-import {isMapping} from '../../source/core/record/json-kinds.ts';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {ObjectChange} from '../../source/core/plan/types.ts';
 import {changeOf} from '../../source/core/plan/writes/object-patch.ts';
+import {isMapping} from '../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Cluster} from '../../source/ports/cluster.ts';
 import type {ObjectWriter} from '../../source/ports/object-writer.ts';

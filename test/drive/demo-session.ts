@@ -1,7 +1,7 @@
 import {fileURLToPath} from 'node:url';
 import {openDirectory} from '../../source/adapters/directory/open.ts';
-import {readInput} from '../../source/adapters/node/read-input.ts';
 import {createMemoryWorld, type MemoryWorld} from '../../source/adapters/memory/world.ts';
+import {readInput} from '../../source/adapters/node/read-input.ts';
 import {noConfig} from '../../source/core/config/types.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {Scenario} from '../../source/ports/scenario.ts';

@@ -1,14 +1,9 @@
-import {
-	existsSync,
-	mkdirSync,
-	readFileSync,
-	writeFileSync,
-} from 'node:fs';
+import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import type {Size} from '../../source/tui/state/size.ts';
 
-const folder = path.join(import.meta.dirname, '..', 'frames');
+const folder = path.join(import.meta.dirname, '../frames');
 
 const isRenewing = (process.env['RENEW_FRAMES'] ?? '') !== '';
 

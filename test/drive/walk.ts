@@ -1,5 +1,5 @@
-import type {ManualClock} from './manual-clock.ts';
 import type {Driver} from './drive.ts';
+import type {ManualClock} from './manual-clock.ts';
 
 export type Capture = (name: string) => Promise<void>;
 

@@ -1,11 +1,7 @@
 /** A live object that nobody owns becomes a release's, and is let go by an undo. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {configMaps, recordOf} from '../core/plan/release.ts';
-import {type DemoSession, demoSession} from '../drive/demo-session.ts';
+import {demoSession, type DemoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 
 const loose = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'loose'} as const;

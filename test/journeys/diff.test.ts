@@ -1,8 +1,5 @@
 /** Two revisions of a release, marked in its history and looked at side by side. */
-import {
-	describe,
-	it,
-} from 'vitest';
+import {describe, it} from 'vitest';
 import type {Size} from '../../source/tui/state/size.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import type {Driver} from '../drive/drive.ts';

@@ -1,9 +1,9 @@
 /** A release whose objects were edited by hand, looked at in the terminal: what differs, who did it, how the objects do. */
 import {describe, expect, it} from 'vitest';
+import type {Size} from '../../source/tui/state/size.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import type {Driver} from '../drive/drive.ts';
 import {openInTest} from '../drive/open-in-test.ts';
-import type {Size} from '../../source/tui/state/size.ts';
 
 const usual: Size = {columns: 100, rows: 40};
 

@@ -1,12 +1,7 @@
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, it} from 'vitest';
 import type {StoredRecord} from '../../source/core/object/stored-object.ts';
 import {recordsOf} from '../build/recording.ts';
 import {composed} from '../build/session-options.ts';

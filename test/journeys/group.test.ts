@@ -1,9 +1,5 @@
 /** Five releases are marked, rehearsed as one, run with a failure in the middle, stopped, and gone on with. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {noConfig} from '../../source/core/config/types.ts';
 import {ok, type Result} from '../../source/core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';

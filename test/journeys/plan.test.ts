@@ -1,18 +1,8 @@
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {ScenarioObject} from '../../source/ports/scenario.ts';
-import {
-	configMaps,
-	marks,
-	objectOf,
-	recordOf,
-	type Told,
-} from '../core/plan/release.ts';
-import {type DemoSession, demoSession} from '../drive/demo-session.ts';
+import {configMaps, marks, objectOf, recordOf, type Told} from '../core/plan/release.ts';
+import {demoSession, type DemoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 
 const deployment = (image: string): string => objectOf('apps/v1', 'Deployment', 'web', `spec:\n  replicas: 2\n  selector: {matchLabels: {app: web}}\n  template:\n    metadata: {labels: {app: web}}\n    spec: {containers: [{name: web, image: "registry.example.test/web:${image}"}]}\n`);

@@ -1,9 +1,5 @@
 /** What is wrong with a release's records is put right: from a way out, and from the list of what can be repaired. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {demoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 import {openRelease} from '../drive/walk.ts';

@@ -1,8 +1,4 @@
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {demoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 

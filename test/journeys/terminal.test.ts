@@ -1,8 +1,4 @@
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {demoSession} from '../drive/demo-session.ts';
 import {open} from '../drive/drive.ts';
 import {openInTest} from '../drive/open-in-test.ts';

@@ -1,7 +1,4 @@
-import {
-	describe,
-	it,
-} from 'vitest';
+import {describe, it} from 'vitest';
 import {fail, ok} from '../../source/core/problem/problem.ts';
 import type {LedgerListing} from '../../source/ports/ledger-store.ts';
 import type {Session} from '../../source/ports/session.ts';

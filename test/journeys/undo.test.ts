@@ -1,10 +1,6 @@
 /** What helm-triage wrote is put back, from its own result, from the release and from the list, each through a plan. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
-import {type DemoSession, demoSession} from '../drive/demo-session.ts';
+import {describe, expect, it} from 'vitest';
+import {demoSession, type DemoSession} from '../drive/demo-session.ts';
 import type {Driver} from '../drive/drive.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 import {backToList, openRelease} from '../drive/walk.ts';

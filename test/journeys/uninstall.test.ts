@@ -1,9 +1,5 @@
 /** A release is taken away: by a key, from a way out, with its history or without. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {demoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 import {openRelease} from '../drive/walk.ts';

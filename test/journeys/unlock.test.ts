@@ -1,9 +1,5 @@
 /** A lock is ended without Helm: the ways out beside rolling back, each through its plan. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {demoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 

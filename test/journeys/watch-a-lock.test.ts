@@ -1,9 +1,5 @@
 /** A lock is watched while somebody looks at it: the verdict stands at once, and is made again when the time is over. */
-import {
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {ok} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {rewritten} from '../build/rewritten.ts';

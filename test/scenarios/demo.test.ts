@@ -4,15 +4,10 @@ import {mkdtemp, readdir, readFile, rm} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {
-	beforeAll,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {beforeAll, describe, expect, it} from 'vitest';
 import {openScenario} from '../../source/composition.ts';
-import type {History} from '../../source/core/ledger/types.ts';
 import {rollbackCommand} from '../../source/core/command/command.ts';
+import type {History} from '../../source/core/ledger/types.ts';
 import type {Triage} from '../../source/core/runbook/types.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {listReleases} from '../../source/use-cases/list-releases.ts';

@@ -10,7 +10,7 @@ import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {composed} from '../build/session-options.ts';
 import {valueOf} from './value-of.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', 'fixtures', 'scenarios');
+const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
 
 type HelmRevision = {readonly revision: number; readonly status: string; readonly chart: string; readonly app_version: string; readonly description: string};

@@ -9,7 +9,7 @@ import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {composed} from '../build/session-options.ts';
 import {valueOf} from './value-of.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', 'fixtures', 'scenarios');
+const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
 
 type Expected = {readonly row: string; readonly situation: string; readonly release: string; readonly refused: ReadonlyArray<{readonly stderr: string}>};

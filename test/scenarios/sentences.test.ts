@@ -9,14 +9,14 @@ import type {Plan} from '../../source/core/plan/types.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import {triage as diagnose} from '../../source/core/runbook/triage.ts';
 import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
 import {rehearseRepair} from '../../source/use-cases/rehearse-repair.ts';
+import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
 import {rehearseBringBack, rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
 import {readFacts} from '../../source/use-cases/triage-release.ts';
 import {composed} from '../build/session-options.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', 'fixtures', 'scenarios');
+const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
 const names = readdirSync(folder).filter(name => name !== 'demo');
 

@@ -3,9 +3,9 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {rows} from '../../source/core/runbook/rows.ts';
-import {incidents} from '../cluster/incidents/all.ts';
-import {majors} from '../cluster/harness/trial.ts';
 import {situations} from '../build/situations.ts';
+import {majors} from '../cluster/harness/trial.ts';
+import {incidents} from '../cluster/incidents/all.ts';
 
 /** Situations that one major cannot get into. */
 const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
@@ -45,7 +45,7 @@ describe('the incidents', () => {
 	});
 
 	it('are recorded, but for those whose recording would be megabytes', () => {
-		const recorded = new Set(readdirSync(path.join(import.meta.dirname, '..', '..', 'fixtures', 'scenarios')));
+		const recorded = new Set(readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')));
 		const missing = incidents.filter(({bulky}) => !bulky).flatMap(({name, majors: of}) => of.map(major => `${name}-helm${major}`)).filter(name => !recorded.has(name));
 		expect(missing).toEqual([]);
 	});

@@ -6,8 +6,10 @@ import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Tab} from '../../source/tui/state/intent.ts';
 import {demoSession} from '../drive/demo-session.ts';
-import {type Driver, open} from '../drive/drive.ts';
-import {leaksIn, plantedObject, plantedOutput} from '../plant/secrets.ts';
+import {open, type Driver} from '../drive/drive.ts';
+import {leaksIn} from '../plant/leaks.ts';
+import {plantedOutput} from '../plant/manifest.ts';
+import {plantedObject} from '../plant/release.ts';
 
 const planted = ['superseded', 'failed'].map((status, index) => readObjects(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!);
 

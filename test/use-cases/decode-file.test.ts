@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import {fail, ok, type Result} from '../../source/core/problem/problem.ts';
 import type {Release} from '../../source/core/record/types.ts';
+import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import {decodeFile, inputLimit, type LocalSession} from '../../source/use-cases/decode-file.ts';
 import {oneInput} from '../build/one-input.ts';
 import {drain} from '../build/session.ts';

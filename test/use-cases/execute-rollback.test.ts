@@ -1,14 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {fail, ok, type Result} from '../../source/core/problem/problem.ts';
 import type {RollbackOutcome} from '../../source/core/plan/outcome.ts';
+import {fail, ok, type Result} from '../../source/core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';
-import {
-	configMaps,
-	hookOf,
-	marks,
-	recordOf,
-	type Told,
-} from '../core/plan/release.ts';
+import {configMaps, hookOf, marks, recordOf, type Told} from '../core/plan/release.ts';
 import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
 
 const stuck: readonly Told[] = [

@@ -1,37 +1,11 @@
 /** An uninstall in a cluster in memory: what is done, what is looked at, what is left, and how it is taken back. */
 import {describe, expect, it} from 'vitest';
 import {fail, type Result} from '../../source/core/problem/problem.ts';
-import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
-import {
-	configMaps,
-	hookOf,
-	objectOf,
-	type Told,
-} from '../core/plan/release.ts';
-import {
-	execute,
-	ledgerOf,
-	planOf as rollbackPlanOf,
-	worldOf,
-	writeAs,
-	type RollbackWorld,
-} from './rollback-world.ts';
-import {
-	backPlan,
-	bringBack,
-	codes,
-	held,
-	namesIn,
-	planIn,
-	rehearse,
-	running,
-	stuck,
-	take,
-	taken,
-	undone,
-	undoPlan,
-} from './uninstall-world.ts';
+import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';
+import {configMaps, hookOf, objectOf, type Told} from '../core/plan/release.ts';
+import {execute, ledgerOf, planOf as rollbackPlanOf, worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
+import {backPlan, bringBack, codes, held, namesIn, planIn, rehearse, running, stuck, take, taken, undone, undoPlan} from './uninstall-world.ts';
 import {live, valueIn} from './writes-world.ts';
 
 const never = new AbortController().signal;

@@ -11,11 +11,7 @@ import type {Session} from '../../source/ports/session.ts';
 import {executeGroup} from '../../source/use-cases/execute-group.ts';
 import {rehearseGroup, type GroupInput} from '../../source/use-cases/rehearse-group.ts';
 import {stoppedClock} from '../contracts/stopped-clock.ts';
-import {
-	configMaps,
-	recordOf,
-	type Told,
-} from '../core/plan/release.ts';
+import {configMaps, recordOf, type Told} from '../core/plan/release.ts';
 import {bareScenario, drained, worldOf, type Drained} from './rollback-world.ts';
 
 /** What the shop's releases need. */

@@ -4,20 +4,7 @@ import {fail} from '../../source/core/problem/problem.ts';
 import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {configMaps} from '../core/plan/release.ts';
-import {
-	failing,
-	groupOf,
-	newestOf,
-	recordFor,
-	rehearseAll,
-	runAll,
-	shopNames,
-	shopOrder,
-	shopWorld,
-	statesOf,
-	writeRecord,
-	type GroupWorld,
-} from './group-world.ts';
+import {failing, groupOf, newestOf, recordFor, rehearseAll, runAll, shopNames, shopOrder, shopWorld, statesOf, writeRecord, type GroupWorld} from './group-world.ts';
 
 const problemOf = ({result}: Awaited<ReturnType<typeof runAll>> | Awaited<ReturnType<typeof rehearseAll>>) => result.ok ? null : result.problem;
 

@@ -1,8 +1,8 @@
 /** Plans that Helm carries out, with our process killed, a port that fails, or somebody else at work at every call that they make. */
 import {beforeAll, describe, expect, it} from 'vitest';
-import {fail, type Result} from '../../source/core/problem/problem.ts';
 import type {HelmOutcome} from '../../source/core/plan/outcome.ts';
 import type {Plan} from '../../source/core/plan/types.ts';
+import {fail, type Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {describeBackups} from '../../source/use-cases/describe-backups.ts';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';

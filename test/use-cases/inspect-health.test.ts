@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
+import {objectAt, textAt, type ApiObject} from '../../source/core/object/api-value.ts';
 import {fail, ok, type Problem, type Result} from '../../source/core/problem/problem.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {Redactor} from '../../source/core/redact/redactor.ts';
-import {objectAt, textAt, type ApiObject} from '../../source/core/object/api-value.ts';
 import type {Cluster, ListQuery, LogQuery} from '../../source/ports/cluster.ts';
 import type {HealthTarget} from '../../source/use-cases/health/target.ts';
 import {inspectHealth, type InspectedHealth} from '../../source/use-cases/inspect-health.ts';

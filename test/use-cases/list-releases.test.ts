@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {listReleases} from '../../source/use-cases/list-releases.ts';
 import type {StoredRecord} from '../../source/core/object/stored-object.ts';
+import {listReleases} from '../../source/use-cases/list-releases.ts';
 import {buildStored, type RecordInput} from '../build/record.ts';
 import {recordsOf} from '../build/recording.ts';
 import {buildSession, drain, type SessionInput} from '../build/session.ts';

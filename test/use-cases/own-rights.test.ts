@@ -1,7 +1,7 @@
 /** The rights that the writes of a plan take are asked for with the plan, so that nobody starts what the server will refuse. */
 import {describe, expect, it} from 'vitest';
-import type {Session} from '../../source/ports/session.ts';
 import type {Plan} from '../../source/core/plan/types.ts';
+import type {Session} from '../../source/ports/session.ts';
 import {drained} from '../../source/use-cases/progress.ts';
 import {rehearseBringBack} from '../../source/use-cases/rehearse-uninstall.ts';
 import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';

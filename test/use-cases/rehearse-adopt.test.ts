@@ -2,18 +2,7 @@
 import {describe, expect, it} from 'vitest';
 import type {AdoptPlan} from '../../source/core/plan/adopt/types.ts';
 import {configMaps, objectOf} from '../core/plan/release.ts';
-import {
-	adoptPlanOf,
-	adoptWorld,
-	confirmAdopt,
-	heldBy,
-	otherRelease,
-	owned,
-	ownedBy,
-	web,
-	type Asked,
-	type LivePart,
-} from './adopt-world.ts';
+import {adoptPlanOf, adoptWorld, confirmAdopt, heldBy, otherRelease, owned, ownedBy, web, type Asked, type LivePart} from './adopt-world.ts';
 
 const free: LivePart = {name: 'free', rest: {data: {a: '1'}}};
 

@@ -5,13 +5,7 @@ import {fail} from '../../source/core/problem/problem.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {stoppedClock} from '../contracts/stopped-clock.ts';
-import {
-	hookOf,
-	marks,
-	objectOf,
-	recordOf,
-	type Told,
-} from '../core/plan/release.ts';
+import {hookOf, marks, objectOf, recordOf, type Told} from '../core/plan/release.ts';
 import {bareScenario, worldOf} from './rollback-world.ts';
 import {codes, rehearse} from './uninstall-world.ts';
 import {valueIn} from './writes-world.ts';

@@ -2,11 +2,11 @@
 import {Buffer} from 'node:buffer';
 import {createMemoryWorld, type MemoryWorld} from '../../source/adapters/memory/world.ts';
 import {noConfig} from '../../source/core/config/types.ts';
-import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {RollbackOutcome} from '../../source/core/plan/outcome.ts';
 import type {RollbackPlan} from '../../source/core/plan/types.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
+import type {JsonValue} from '../../source/core/record/types.ts';
+import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {Scenario, ScenarioLog} from '../../source/ports/scenario.ts';
 import type {Session} from '../../source/ports/session.ts';
 import type {Steps} from '../../source/ports/step.ts';

@@ -3,22 +3,16 @@ import {mkdtemp, rm} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {createKubernetesCluster} from '../../source/adapters/kubernetes/cluster.ts';
-import {createKubernetesLedgerStore} from '../../source/adapters/kubernetes/ledger-store.ts';
 import {createKinds} from '../../source/adapters/kubernetes/kinds.ts';
+import {createKubernetesLedgerStore} from '../../source/adapters/kubernetes/ledger-store.ts';
 import {createKubernetesLedgerWriter} from '../../source/adapters/kubernetes/ledger-writer.ts';
 import {createKubernetesObjectWriter} from '../../source/adapters/kubernetes/object-writer.ts';
 import {createFileSystem} from '../../source/adapters/node/file-system.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {reach} from '../adapters/kubernetes/reach.ts';
 import {answerToReview, everything} from '../contracts/api-reviews.ts';
-import {
-	startApiServer,
-	type ApiObject,
-	type ApiReply,
-	type ApiRequest,
-	type ApiServer,
-	type ApiServerOptions,
-} from '../contracts/api-server.ts';
+import {startApiServer, type ApiServer} from '../contracts/api-server.ts';
+import type {ApiObject, ApiReply, ApiRequest, ApiServerOptions} from '../contracts/api-types.ts';
 import {began, marks, recordOf, type Told} from '../core/plan/release.ts';
 import {worldOf} from './rollback-world.ts';
 import {stuck} from './writes-world.ts';

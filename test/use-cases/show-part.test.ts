@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
+import type {StoredRecord} from '../../source/core/object/stored-object.ts';
 import {fail, ok} from '../../source/core/problem/problem.ts';
 import type {Cluster} from '../../source/ports/cluster.ts';
 import {showPart, type ShowInput} from '../../source/use-cases/show-part.ts';
-import type {StoredRecord} from '../../source/core/object/stored-object.ts';
 import {buildStored} from '../build/record.ts';
 import {recordsOf} from '../build/recording.ts';
 import {buildSession, drain, type SessionInput} from '../build/session.ts';

@@ -5,11 +5,11 @@ import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Cluster, ListQuery} from '../../source/ports/cluster.ts';
 import type {Session} from '../../source/ports/session.ts';
 import type {Step} from '../../source/ports/step.ts';
-import {triageWatched, type WatchedQuery} from '../../source/use-cases/triage-watched.ts';
 import type {TriagedRelease} from '../../source/use-cases/triage-release.ts';
-import {demoSession} from '../drive/demo-session.ts';
+import {triageWatched, type WatchedQuery} from '../../source/use-cases/triage-watched.ts';
 import {rewritten} from '../build/rewritten.ts';
 import {drain} from '../build/session.ts';
+import {demoSession} from '../drive/demo-session.ts';
 
 const query: WatchedQuery = {
 	namespace: 'payments', name: 'api', live: true, watchFor: 3,

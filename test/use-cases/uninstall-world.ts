@@ -1,7 +1,7 @@
 /** Releases in a cluster in memory that are taken away, and the plans of it, for tests. */
 import type {Plan} from '../../source/core/plan/types.ts';
-import type {BringBackPlan, UninstallOutcome, UninstallPlan} from '../../source/core/plan/uninstall/types.ts';
 import type {UndoPlan} from '../../source/core/plan/undo/undo-plan.ts';
+import type {BringBackPlan, UninstallOutcome, UninstallPlan} from '../../source/core/plan/uninstall/types.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';

@@ -11,25 +11,8 @@ import {rehearseUndo} from '../../source/use-cases/undo.ts';
 import {callsToTry, death, interpose} from './interposed.ts';
 import {confirmRepair, objectRepairs, objectsOf, repairCases, repairWorld, timelessOf} from './repair-world.ts';
 import {worldOf, type RollbackWorld} from './rollback-world.ts';
-import {
-	confirmBringBack,
-	planIn,
-	running,
-	stuck as stuckUninstall,
-	taken,
-} from './uninstall-world.ts';
-import {
-	adoptable,
-	confirmAdoption,
-	confirmUndo,
-	confirmUnlock,
-	contentsOf,
-	live,
-	statusesOf,
-	valueIn,
-	worldFor,
-	type Confirmed,
-} from './writes-world.ts';
+import {confirmBringBack, planIn, running, stuck as stuckUninstall, taken} from './uninstall-world.ts';
+import {adoptable, confirmAdoption, confirmUndo, confirmUnlock, contentsOf, live, statusesOf, valueIn, worldFor, type Confirmed} from './writes-world.ts';
 
 const {signal} = new AbortController();
 

@@ -1,13 +1,7 @@
 /** What a repair of a live object does when the API server, the connection, the token or the disk fails at its write. */
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
-import {fail} from '../../source/core/problem/problem.ts';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {RepairChoice} from '../../source/core/plan/repair/types.ts';
+import {fail} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {describeBackups} from '../../source/use-cases/describe-backups.ts';
 import {failure} from '../contracts/api-replies.ts';

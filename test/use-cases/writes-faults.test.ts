@@ -1,28 +1,19 @@
 /** What a plan of two writes does when the API server, the connection, the token or the disk fails at one of them. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
+import {createFileSystem} from '../../source/adapters/node/file-system.ts';
 import {marksOf} from '../../source/core/drift/marks.ts';
 import {applyJsonPatch, type JsonPatch} from '../../source/core/object/json-patch.ts';
-import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import {readSaved} from '../../source/core/plan/undo/saved-records.ts';
 import {fail} from '../../source/core/problem/problem.ts';
-import {createFileSystem} from '../../source/adapters/node/file-system.ts';
+import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {describeBackups} from '../../source/use-cases/describe-backups.ts';
 import {failure} from '../contracts/api-replies.ts';
-import {objectOf} from '../core/plan/release.ts';
 import {answerToReview} from '../contracts/api-reviews.ts';
 import type {ApiReply, ApiRequest} from '../contracts/api-types.ts';
+import {objectOf} from '../core/plan/release.ts';
 import {confirmAdopt} from './adopt-world.ts';
-import {
-	answerLost,
-	atRequest,
-	atWrite,
-	faults,
-	later,
-	statuses,
-	storing,
-	unauthorized,
-} from './faults.ts';
+import {answerLost, atRequest, atWrite, faults, later, statuses, storing, unauthorized} from './faults.ts';
 import {confirmRepair, plainChoice} from './repair-world.ts';
 import {servedWorld, type ServedWorld} from './served-world.ts';
 import {confirmAdoption, confirmUndo, confirmUnlock, valueIn} from './writes-world.ts';

@@ -8,16 +8,7 @@ import {callsOf, race, type Case, type Stranger} from './race.ts';
 import {confirmRepair, repairCases, repairWorld} from './repair-world.ts';
 import {worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
 import {confirmBringBack} from './uninstall-world.ts';
-import {
-	adoptable,
-	confirmAdoption,
-	confirmUndo,
-	confirmUnlock,
-	contentsOf,
-	live,
-	stuck,
-	worldFor,
-} from './writes-world.ts';
+import {adoptable, confirmAdoption, confirmUndo, confirmUnlock, contentsOf, live, stuck, worldFor} from './writes-world.ts';
 
 const newest = 'sh.helm.release.v1.web.v3';
 const older = 'sh.helm.release.v1.web.v2';

@@ -1,7 +1,7 @@
 import {valued, yes} from '../../core/command/flags.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {isAddress} from '../../core/plan/adopt/parse-object.ts';
 import type {AdoptChoice, AdoptPlan} from '../../core/plan/adopt/types.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {counted} from '../../core/text/plural.ts';
 import {readSources, type AdoptSources, type SourceInput} from '../../use-cases/adopt/read-sources.ts';
 import {executeAdopt} from '../../use-cases/execute-adopt.ts';

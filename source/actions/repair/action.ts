@@ -1,7 +1,7 @@
-import {choice, valued, yes, type Flag, type FlagValues} from '../../core/command/flags.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {fixCodes, type FixCode} from '../../core/command/fix-codes.ts';
+import {choice, valued, yes, type Flag, type FlagValues} from '../../core/command/flags.ts';
 import type {RepairChoice} from '../../core/plan/repair/types.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {executeRepair} from '../../use-cases/execute-repair.ts';
 import {rehearseRepair} from '../../use-cases/rehearse-repair.ts';
 import type {Action} from '../action.ts';

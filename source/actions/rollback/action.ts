@@ -1,7 +1,7 @@
 import {parseRevision, valued} from '../../core/command/flags.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {PolicyFlags} from '../../core/policy/policy.ts';
 import type {RollbackPlan} from '../../core/plan/types.ts';
+import type {PolicyFlags} from '../../core/policy/policy.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {executeRollback} from '../../use-cases/execute-rollback.ts';
 import {rehearseRollback} from '../../use-cases/rehearse-rollback.ts';
 import type {Action} from '../action.ts';

@@ -1,5 +1,5 @@
-import {ok, type Result} from '../../core/problem/problem.ts';
 import type {UndoPlan} from '../../core/plan/undo/undo-plan.ts';
+import {ok, type Result} from '../../core/problem/problem.ts';
 import {executeUndo, rehearseUndo} from '../../use-cases/undo.ts';
 import type {Action} from '../action.ts';
 

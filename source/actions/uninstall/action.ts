@@ -1,7 +1,7 @@
 import {yes, type Flag} from '../../core/command/flags.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {PolicyFlags} from '../../core/policy/policy.ts';
 import {isBringBack, type BringBackPlan, type UninstallPlan} from '../../core/plan/uninstall/types.ts';
+import type {PolicyFlags} from '../../core/policy/policy.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {executeBringBack, executeUninstall} from '../../use-cases/execute-uninstall.ts';
 import {rehearseBringBack, rehearseUninstall} from '../../use-cases/rehearse-uninstall.ts';
 import type {Action} from '../action.ts';

@@ -1,10 +1,10 @@
 import {choice} from '../../core/command/flags.ts';
-import {ok, type Result} from '../../core/problem/problem.ts';
 import type {UnlockWay} from '../../core/command/unlock-way.ts';
+import {ok, type Result} from '../../core/problem/problem.ts';
 import {executeUnlock} from '../../use-cases/execute-unlock.ts';
 import {rehearseUnlock} from '../../use-cases/rehearse-unlock.ts';
-import type {RollbackRequest} from '../rollback/action.ts';
 import type {Action} from '../action.ts';
+import type {RollbackRequest} from '../rollback/action.ts';
 
 type UnlockRequest = {readonly kind: 'unlock'; readonly way: UnlockWay};
 

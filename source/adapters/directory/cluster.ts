@@ -6,13 +6,7 @@ import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
 import type {FolderIndex} from './folder-index.ts';
-import {
-	bestCopy,
-	contentOf,
-	heldObjects,
-	ofKind,
-	type HeldObject,
-} from './held-objects.ts';
+import {bestCopy, contentOf, heldObjects, ofKind, type HeldObject} from './held-objects.ts';
 
 const holdsNone = (label: string, kind: string, namespace: string | null): Problem => fail(
 	'not-found',

@@ -3,8 +3,8 @@ import type {OtherObject} from '../../core/object/read-objects.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
 import type {Problem, Result} from '../../core/problem/problem.ts';
 import {newestTime} from './newest-time.ts';
-import {createParsedFiles} from './parsed-files.ts';
 import type {Parsed} from './parse-file.ts';
+import {createParsedFiles} from './parsed-files.ts';
 import type {Source} from './source.ts';
 import type {FoundFile, Walked} from './walk.ts';
 

@@ -1,6 +1,6 @@
 import {isApiObject, objectAt} from '../../core/object/api-value.ts';
-import type {StoredObject} from '../../core/object/stored-object.ts';
 import type {OtherObject} from '../../core/object/read-objects.ts';
+import type {StoredObject} from '../../core/object/stored-object.ts';
 
 const timeOf = (value: unknown): number | null => {
 	const time = typeof value === 'string' ? Date.parse(value) : NaN;

@@ -1,12 +1,12 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
+import type {StoredRecord} from '../../core/object/stored-object.ts';
 import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import type {LedgerStore} from '../../ports/ledger-store.ts';
 import type {Scenario, ScenarioFacts, ScenarioObject} from '../../ports/scenario.ts';
-import type {JsonValue} from '../../core/record/types.ts';
-import type {StoredRecord} from '../../core/object/stored-object.ts';
 import {createDirectoryCluster} from './cluster.ts';
 import {createFolderIndex} from './folder-index.ts';
 import {createDirectoryLedgerStore} from './ledger-store.ts';
@@ -14,7 +14,7 @@ import {readScenarioFacts} from './scenario-file.ts';
 import {openSource, type Source, type SourceOptions} from './source.ts';
 
 /** A recorded cluster: the contents of `scenario.json` and a loader for its data. */
-export type Recording = {
+type Recording = {
 	readonly facts: ScenarioFacts;
 	/** Loads the release records and resources into memory. */
 	readonly load: (signal: AbortSignal) => Promise<Result<Scenario>>;

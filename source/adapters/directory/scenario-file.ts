@@ -1,7 +1,7 @@
 import {isApiObject} from '../../core/object/api-value.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
 import type {ListedKind, ScenarioFacts, ScenarioLog} from '../../ports/scenario.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 const text = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
 

@@ -1,6 +1,6 @@
-import {setTimeout as delay} from 'node:timers/promises';
-import {StringDecoder} from 'node:string_decoder';
 import type {FileHandle} from 'node:fs/promises';
+import {StringDecoder} from 'node:string_decoder';
+import {setTimeout as delay} from 'node:timers/promises';
 
 const pieceBytes = 64 * 1024;
 const longestLine = 64 * 1024;

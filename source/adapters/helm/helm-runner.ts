@@ -1,8 +1,8 @@
 import {rm} from 'node:fs/promises';
 import {execa} from 'execa';
+import type {HelmFound} from '../../core/helm/found.ts';
 import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {HelmFound} from '../../core/helm/found.ts';
 import type {HelmExit, HelmKubeconfig, HelmRunner} from '../../ports/helm-runner.ts';
 import {followLines} from './follow.ts';
 import {interrupt, patience} from './interrupt.ts';

@@ -3,8 +3,9 @@ import {mkdir, open, readdir, readFile, rename, rm, stat, writeFile, type FileHa
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
+import type {JournalEntry} from '../../core/journal/journal-text.ts';
 import {isRunOf, type HelmProcess} from '../../core/lock/own-run.ts';
-import type {HelmLog, JournalEntry} from '../../ports/file-system.ts';
+import type {HelmLog} from '../../ports/file-system.ts';
 
 /** The file that receives Helm's unredacted output while it runs. */
 export type OutputFile = {

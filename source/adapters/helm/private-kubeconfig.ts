@@ -9,7 +9,7 @@ import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {HelmKubeconfig} from '../../ports/helm-runner.ts';
 
-export type PrivateKubeconfig = {
+type PrivateKubeconfig = {
 	readonly file: string;
 	/** A pipe for Helm to inherit. The file is removed once both Helm and we have closed it. Null without a POSIX shell. */
 	readonly lease: Writable | null;

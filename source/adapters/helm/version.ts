@@ -1,4 +1,4 @@
-export type HelmVersion = {readonly version: string; readonly major: number; readonly minor: number};
+type HelmVersion = {readonly version: string; readonly major: number; readonly minor: number};
 
 /**
  * Parses the first version in `helm version` output, such as `v4.3.1`, `v3.22.0+g1a2b3c4` or `v4.2+unreleased`. Returns

@@ -1,11 +1,5 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {
-	noCluster,
-	noUser,
-	type Kubeconfig,
-	type KubeconfigCluster,
-	type KubeconfigUser,
-} from './kubeconfig.ts';
+import {noCluster, noUser, type Kubeconfig, type KubeconfigCluster, type KubeconfigUser} from './kubeconfig.ts';
 import type {Overrides} from './overrides.ts';
 
 /** The cluster and user settings for a connection, with all overrides applied. */

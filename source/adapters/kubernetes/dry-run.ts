@@ -16,7 +16,7 @@ const refused = (code: Extract<ApplyAnswer, {readonly kind: 'refused'}>['code'],
 });
 
 /** `namespace` is the default for namespaced resources that do not specify one. */
-export type DryRunWorld = {readonly connection: Connection; readonly kinds: Kinds; readonly namespace: string};
+type DryRunWorld = {readonly connection: Connection; readonly kinds: Kinds; readonly namespace: string};
 
 /**
  * Runs Helm's server-side apply of one resource as a dry run.

@@ -5,7 +5,7 @@ import type {Readable} from 'node:stream';
 import zlib from 'node:zlib';
 import type {Route} from './route.ts';
 
-export type Exchange = {
+type Exchange = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
 	readonly route: Route;
 	/** Path and query string, appended to `route.base`. */
@@ -30,7 +30,7 @@ export type Exchanged =
 	| {readonly ok: false; readonly why: 'network'; readonly error: Error; readonly reused: boolean};
 
 /** Larger than any page of metadata or single resource, and within V8's limit on string length. */
-export const maxAnswerBytes = 256 * 1024 * 1024;
+const maxAnswerBytes = 256 * 1024 * 1024;
 
 /** Each chunk is a round trip to the thread pool and large lists are several megabytes, so use big chunks. */
 const piece = 256 * 1024;

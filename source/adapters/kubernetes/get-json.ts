@@ -4,10 +4,10 @@ import type {Connection} from './connection.ts';
 import {refusalOf, type Asked} from './refusal.ts';
 
 /** The path and Accept header of a request, with a description for error messages. */
-export type Question = {readonly path: string; readonly accept: string; readonly asked: Asked};
+type Question = {readonly path: string; readonly accept: string; readonly asked: Asked};
 
 /** The raw response and its parsed body. */
-export type Read = {readonly answer: Answer; readonly value: unknown};
+type Read = {readonly answer: Answer; readonly value: unknown};
 
 /** Fails if the response has an error status or is not JSON. */
 export const jsonIn = (answer: Answer, asked: Asked, server: string): Result<unknown> => {

@@ -15,7 +15,7 @@ export type HelmPin = {
 };
 
 /** `kubeconfigFlag` is set if the user passed `--kubeconfig`, so that printed commands also work in another shell. */
-export type HelmPinInput = {
+type HelmPinInput = {
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	readonly overrides: Overrides;
 	readonly context: string | null;

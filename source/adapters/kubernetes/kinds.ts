@@ -4,12 +4,12 @@ import type {Cluster, Discovery, ServedKind} from '../../ports/cluster.ts';
 import type {Connection} from './connection.ts';
 import {discover} from './discovery.ts';
 
-export type KindName = {readonly apiVersion: string; readonly kind: string};
+type KindName = {readonly apiVersion: string; readonly kind: string};
 
 /**
  * Null if the kind is not served and so has no resources. Fails with `server-error` if its API group is unavailable.
  */
-export type FoundKind = Result<ServedKind | null>;
+type FoundKind = Result<ServedKind | null>;
 
 export type Kinds = {
 	/** Runs discovery, bypassing the cache. */

@@ -3,12 +3,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {
-	mergeKubeconfigs,
-	parseKubeconfig,
-	type ExecPlugin,
-	type Kubeconfig,
-} from './kubeconfig.ts';
+import {mergeKubeconfigs, parseKubeconfig, type ExecPlugin, type Kubeconfig} from './kubeconfig.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -19,7 +14,7 @@ export type KubeconfigSource = {
 };
 
 /** The merged kubeconfig. `files` has the absolute paths of the files that exist, in load order. */
-export type LoadedKubeconfig = {
+type LoadedKubeconfig = {
 	readonly config: Kubeconfig;
 	readonly files: readonly string[];
 	readonly missing: readonly string[];

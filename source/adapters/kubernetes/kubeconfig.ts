@@ -1,5 +1,5 @@
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {readYaml} from '../../core/manifest/read-yaml.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 /** One `clusters` entry of a kubeconfig. Empty strings count as absent (null), as they do for kubectl. */
 export type KubeconfigCluster = {
@@ -58,7 +58,7 @@ export type KubeconfigUser = {
 	readonly authProvider: AuthProvider | null;
 };
 
-export type KubeconfigContext = {readonly cluster: string | null; readonly user: string | null; readonly namespace: string | null};
+type KubeconfigContext = {readonly cluster: string | null; readonly user: string | null; readonly namespace: string | null};
 
 /** The parts of a kubeconfig needed to select and connect to a cluster, with entries indexed by name. */
 export type Kubeconfig = {

@@ -10,7 +10,7 @@ import {recordIn, recordResource} from './record-object.ts';
 import {askedAbout, objectPath} from './resource.ts';
 
 /** `namespace` is the fallback for users who cannot list across all namespaces. */
-export type KubernetesLedgerOptions = {
+type KubernetesLedgerOptions = {
 	readonly driver: 'secret' | 'configmap';
 	readonly namespace: string;
 };

@@ -1,13 +1,8 @@
-import {sameValue} from '../../core/record/same-value.ts';
 import {isApiObject, objectAt} from '../../core/object/api-value.ts';
 import type {StoredObject, StoredRecord} from '../../core/object/stored-object.ts';
-import {
-	fail,
-	ok,
-	type Problem,
-	type Result,
-} from '../../core/problem/problem.ts';
 import {ourManager} from '../../core/plan/writes/our-manager.ts';
+import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
+import {sameValue} from '../../core/record/same-value.ts';
 import type {LedgerStore} from '../../ports/ledger-store.ts';
 import type {LedgerWriter, RecordContent} from '../../ports/ledger-writer.ts';
 import {parseAnswer, type Answer} from './answer.ts';
@@ -17,12 +12,7 @@ import {findOut, isOpen, type Sent} from './lost-answer.ts';
 import {isPathSegment} from './path-segment.ts';
 import {recordIn, recordResource} from './record-object.ts';
 import {refusalOf, type Asked} from './refusal.ts';
-import {
-	askedAbout,
-	collectionPath,
-	objectPath,
-	type Resource,
-} from './resource.ts';
+import {askedAbout, collectionPath, objectPath, type Resource} from './resource.ts';
 
 /** Metadata that the API server sets itself, and rejects or ignores on create. */
 const serverFields: ReadonlySet<string> = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'managedFields', 'generation', 'selfLink', 'deletionTimestamp', 'deletionGracePeriodSeconds']);

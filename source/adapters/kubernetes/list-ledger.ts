@@ -1,7 +1,7 @@
-import {type Result, ok} from '../../core/problem/problem.ts';
+import {compareVersions} from '../../core/object/compare-versions.ts';
+import {ok, type Result} from '../../core/problem/problem.ts';
 import type {LedgerListing} from '../../ports/ledger-store.ts';
 import type {Steps} from '../../ports/step.ts';
-import {compareVersions} from '../../core/object/compare-versions.ts';
 import type {Connection} from './connection.ts';
 import {joinLists} from './join-lists.ts';
 import {listMetadata, type ListRequest, type MetadataList} from './list-metadata.ts';

@@ -1,6 +1,6 @@
-import {ok, type Result} from '../../core/problem/problem.ts';
 import {storedObjectFromApi} from '../../core/object/from-api.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
+import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Connection} from './connection.ts';
 import {listPages} from './list-pages.ts';
 import {recordResource} from './record-object.ts';

@@ -1,10 +1,10 @@
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {isApiObject} from '../../core/object/api-value.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {parseAnswer, type Answer} from './answer.ts';
 import type {Connection} from './connection.ts';
 import {refusalOf, type Asked} from './refusal.ts';
 
-export type ListRequest = {
+type ListRequest = {
 	/** The collection path, without a query string. */
 	readonly path: string;
 	/** Label and field selectors, as query parameters. */
@@ -18,7 +18,7 @@ export type ListRequest = {
 	readonly onHeaders: (() => void) | null;
 };
 
-export type ListPage = {
+type ListPage = {
 	readonly items: readonly unknown[];
 	/** True for the first page, including after a restart. Discard any earlier pages. */
 	readonly anew: boolean;

@@ -1,14 +1,9 @@
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import {liveName, liveWords} from '../../core/manifest/live-name.ts';
+import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import {liveObjectOf} from '../../core/object/live-object.ts';
 import {jsonPatchOf, standingIn} from '../../core/plan/writes/object-patch.ts';
 import {ourManager} from '../../core/plan/writes/our-manager.ts';
-import {
-	fail,
-	ok,
-	type Problem,
-	type Result,
-} from '../../core/problem/problem.ts';
+import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {ObjectWriter} from '../../ports/object-writer.ts';
 import type {Answer} from './answer.ts';

@@ -1,10 +1,4 @@
-import {
-	closeSync,
-	openSync,
-	readFileSync,
-	rmSync,
-	writeFileSync,
-} from 'node:fs';
+import {closeSync, openSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import type {RenewedTokens} from './oidc-refresh.ts';
 
 /** Whether a token can be inserted into YAML or JSON without quoting or escaping, as real tokens can. */

@@ -3,12 +3,7 @@ import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {chooseContext, resolveAccess, validateAccess, type Access} from './access.ts';
 import {resolveDriver} from './driver.ts';
 import {pinHelm, type HelmPin} from './helm-pin.ts';
-import {
-	inClusterAccess,
-	inClusterNamespace,
-	inClusterPossible,
-	serviceAccountFolder,
-} from './in-cluster.ts';
+import {inClusterAccess, inClusterNamespace, inClusterPossible, serviceAccountFolder} from './in-cluster.ts';
 import {kubeconfigSource, loadKubeconfig, type KubeconfigSource} from './kubeconfig-files.ts';
 import {readOverrides} from './overrides.ts';
 

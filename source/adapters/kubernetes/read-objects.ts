@@ -9,7 +9,7 @@ import {isPathSegment} from './path-segment.ts';
 import {readGroups} from './read-groups.ts';
 import {collectionPath, type Resource} from './resource.ts';
 
-export type Reading = {
+type Reading = {
 	readonly connection: Connection;
 	readonly kinds: Kinds;
 	readonly limit: LimitFunction;

@@ -14,7 +14,7 @@ export const collectionPath = ({served: {apiVersion, plural}, namespace}: Resour
 export const objectPath = (resource: Resource, name: string): string => `${collectionPath(resource)}/${encodeURIComponent(name)}`;
 
 /** Formats a resource as in RBAC errors: `deployments.apps`, or `secrets` for the core group. */
-export const resourceName = ({apiVersion, plural}: ServedKind): string => {
+const resourceName = ({apiVersion, plural}: ServedKind): string => {
 	const group = groupOf(apiVersion);
 	return group === '' ? plural : `${plural}.${group}`;
 };

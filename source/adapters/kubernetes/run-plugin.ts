@@ -1,6 +1,6 @@
+import type {Socket} from 'node:net';
 import process from 'node:process';
 import {setImmediate as nextTurn, setTimeout as delay} from 'node:timers/promises';
-import type {Socket} from 'node:net';
 
 /** How a credential plugin's process ended. `stderr` is empty when it went straight to the terminal. */
 export type PluginRun =

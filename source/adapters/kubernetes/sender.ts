@@ -25,7 +25,7 @@ export type Asking = {
 };
 
 /** Sends requests with the current credentials. */
-export type Sender = {
+type Sender = {
 	readonly send: (asking: Asking, login: LoginState) => Promise<Result<Exchanged>>;
 	/**
 	 * Loads the system CAs after an untrusted certificate error. Returns true if the request should be retried with

@@ -1,5 +1,5 @@
 /** An iterator result and the index of the generator that produced it. */
-export type TogetherStep<S, R> = {readonly walk: number; readonly step: IteratorResult<S, R>};
+type TogetherStep<S, R> = {readonly walk: number; readonly step: IteratorResult<S, R>};
 
 type Waiting<S, R> = Promise<TogetherStep<S, R>>;
 

@@ -1,6 +1,6 @@
 import {groupOf} from '../../core/manifest/address.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
 import {isApiObject} from '../../core/object/api-value.ts';
+import {liveObjectOf} from '../../core/object/live-object.ts';
 import {fieldSelector, labelSelector} from '../../core/object/selectors.ts';
 import {fail, ok, type Problem} from '../../core/problem/problem.ts';
 import {endOf} from '../../core/text/end-of.ts';

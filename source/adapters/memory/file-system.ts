@@ -1,6 +1,7 @@
-import {fail, ok} from '../../core/problem/problem.ts';
+import type {JournalEntry} from '../../core/journal/journal-text.ts';
 import {byName, newestFirst, noBackup} from '../../core/plan/backup-names.ts';
-import type {FileSystem, JournalEntry} from '../../ports/file-system.ts';
+import {fail, ok} from '../../core/problem/problem.ts';
+import type {FileSystem} from '../../ports/file-system.ts';
 
 /** The demo's in-memory state directory, with its contents exposed for inspection. */
 export type MemoryFileSystem = FileSystem & {

@@ -1,13 +1,13 @@
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {HelmFound} from '../../core/helm/found.ts';
 import {isReleaseName} from '../../core/command/valid-name.ts';
+import type {HelmFound} from '../../core/helm/found.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../ports/helm-runner.ts';
 import {parseHelmArguments, type HelmArguments} from './helm-arguments.ts';
 import type {ReleaseName} from './release-records.ts';
 import {rollBack, type RollbackRequest, type RollbackWorld} from './rollback.ts';
 import {uninstallRelease, type UninstallRequest} from './uninstall.ts';
 
-export type MemoryHelm = {
+type MemoryHelm = {
 	/** For example, `v4.3.1`. */
 	readonly version: string;
 	readonly context: string | null;

@@ -1,7 +1,7 @@
-import {sameValue} from '../../core/record/same-value.ts';
-import {isMapping} from '../../core/record/json-kinds.ts';
 import {addressOf, groupOf, isNamespaced, type ObjectName} from '../../core/manifest/address.ts';
 import {liveObjectOf} from '../../core/object/live-object.ts';
+import {isMapping} from '../../core/record/json-kinds.ts';
+import {sameValue} from '../../core/record/same-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Clock} from '../../ports/clock.ts';
 import type {ServedKind} from '../../ports/cluster.ts';

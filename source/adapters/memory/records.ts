@@ -18,7 +18,7 @@ export type RecordWrite = {
 };
 
 /** A write fails with 409 Conflict unless the stored record still has these values. */
-export type Precondition = {readonly uid: string | null; readonly resourceVersion: string | null};
+type Precondition = {readonly uid: string | null; readonly resourceVersion: string | null};
 
 export type Written = {readonly ok: true; readonly record: StoredRecord} | {readonly ok: false; readonly status: 404 | 409};
 

@@ -1,10 +1,10 @@
 import {isAskedFor} from '../../core/ledger/identity.ts';
+import type {StoredObject} from '../../core/object/stored-object.ts';
 import {decodeRecord} from '../../core/record/decode-record.ts';
 import {encodeRelease} from '../../core/record/encode.ts';
 import {toGoJson} from '../../core/record/go-json.ts';
 import {rewriteJson} from '../../core/record/rewrite-json.ts';
 import type {JsonValue, Release} from '../../core/record/types.ts';
-import type {StoredObject} from '../../core/object/stored-object.ts';
 import type {Clock} from '../../ports/clock.ts';
 import type {Records, RecordWrite, Written} from './records.ts';
 

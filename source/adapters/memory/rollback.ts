@@ -1,11 +1,11 @@
-import {startOf} from '../../core/ledger/transitions.ts';
 import {isStatus} from '../../core/ledger/status.ts';
+import {startOf} from '../../core/ledger/transitions.ts';
 import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import {splitManifest} from '../../core/manifest/split.ts';
 import type {Clock} from '../../ports/clock.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
-import type {LiveObjects} from './live-objects.ts';
 import {serverSeconds} from './identifiers.ts';
+import type {LiveObjects} from './live-objects.ts';
 import {prune} from './prune.ts';
 import type {Records} from './records.ts';
 import {changed, createReleaseRecords, customLabels, type HeldRelease, type ReleaseName} from './release-records.ts';
@@ -37,7 +37,7 @@ export type RollbackWorld = {
 };
 
 /** Null on success. Otherwise the message that Helm prints after `Error: `, or the signal that terminated it. */
-export type RollbackEnd = {readonly error: string} | {readonly signal: 'SIGINT'} | null;
+type RollbackEnd = {readonly error: string} | {readonly signal: 'SIGINT'} | null;
 
 /** Delays that make each step of the demo visible. */
 const pace = {build: 900, apply: 700, wait: 1400};

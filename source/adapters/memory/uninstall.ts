@@ -1,8 +1,8 @@
 import {marksOf} from '../../core/drift/marks.ts';
 import {isStatus} from '../../core/ledger/status.ts';
+import {stopsHelm} from '../../core/manifest/faults.ts';
 import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import {splitManifest} from '../../core/manifest/split.ts';
-import {stopsHelm} from '../../core/manifest/faults.ts';
 import {isKeptAtUninstall, uninstallPolicy} from '../../core/manifest/uninstall-policy.ts';
 import {deleteObject} from './delete-object.ts';
 import {serverSeconds} from './identifiers.ts';
@@ -21,7 +21,7 @@ export type UninstallRequest = ReleaseName & {
 };
 
 /** Helm's output and the message that it prints after `Error: ` (null on success), or the signal that terminated it. */
-export type UninstallEnd = {readonly lines: readonly string[]; readonly error: string | null} | {readonly signal: 'SIGINT'};
+type UninstallEnd = {readonly lines: readonly string[]; readonly error: string | null} | {readonly signal: 'SIGINT'};
 
 const pace = {before: 700, delete: 900};
 

@@ -12,9 +12,9 @@ import {mappingAt} from './apply/ground.ts';
 import {createMemoryCluster} from './cluster.ts';
 import {createMemoryFileSystem, type MemoryFileSystem} from './file-system.ts';
 import {createMemoryHelmRunner} from './helm-runner.ts';
+import {createIdentifiers, newestVersion} from './identifiers.ts';
 import {createMemoryLedgerStore} from './ledger-store.ts';
 import {createMemoryLedgerWriter} from './ledger-writer.ts';
-import {createIdentifiers, newestVersion} from './identifiers.ts';
 import {createLiveObjects, type LiveObjects} from './live-objects.ts';
 import {createMemoryObjectWriter} from './object-writer.ts';
 import {createRecords, type Records} from './records.ts';
@@ -35,7 +35,7 @@ export type MemoryWorld = {
 	readonly live: LiveObjects;
 };
 
-export type MemoryOptions = {
+type MemoryOptions = {
 	/** Drives the simulated time, which starts at the scenario's server time. */
 	readonly clock: Clock;
 	/** The session's namespace. Null selects the namespace of the scenario's context. */

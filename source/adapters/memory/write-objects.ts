@@ -11,7 +11,7 @@ import {refusalOf} from './apply/refusal.ts';
 import type {LiveObjects} from './live-objects.ts';
 import type {ReleaseName} from './release-records.ts';
 
-export type WriteWorld = {
+type WriteWorld = {
 	readonly live: LiveObjects;
 	readonly kinds: readonly ServedKind[];
 	readonly release: Pick<ReleaseName, 'namespace' | 'name'>;

@@ -1,16 +1,11 @@
 import {mkdir, open, readdir, readFile, rm} from 'node:fs/promises';
 import path from 'node:path';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {byName, newestFirst, noBackup} from '../../core/plan/backup-names.ts';
 import {objectFolder} from '../../core/plan/saved-plan.ts';
-import type {BackupFile} from '../../ports/file-system.ts';
 import {fileErrorCode} from '../../core/problem/file-error.ts';
-import {
-	flushFolder,
-	privateFolder,
-	unreadable,
-	unwritable,
-} from './state-folder.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import type {BackupFile} from '../../ports/file-system.ts';
+import {flushFolder, privateFolder, unreadable, unwritable} from './state-folder.ts';
 
 /** Prevents path traversal through names taken from record metadata. */
 const isPlainName = (name: string): boolean => name !== '' && name !== '.' && name !== '..' && !/[\0\/\\]/v.test(name);

@@ -2,16 +2,10 @@ import {open, readFile, type FileHandle} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {journalFormat, readEntries} from '../../core/journal/journal-text.ts';
+import {journalFormat, readEntries, type JournalEntry} from '../../core/journal/journal-text.ts';
 import {fileErrorCode} from '../../core/problem/file-error.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import type {JournalEntry} from '../../ports/file-system.ts';
-import {
-	flushFolder,
-	privateFolder,
-	unreadable,
-	unwritable,
-} from './state-folder.ts';
+import {flushFolder, privateFolder, unreadable, unwritable} from './state-folder.ts';
 
 const newline = 0x0A;
 

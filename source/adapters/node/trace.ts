@@ -1,8 +1,8 @@
 import {createWriteStream} from 'node:fs';
 import {open} from 'node:fs/promises';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {liveName, liveWords} from '../../core/manifest/live-name.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
+import {fileErrorWords} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Clock} from '../../ports/clock.ts';
 import type {HelmRunner} from '../../ports/helm-runner.ts';

@@ -1,3 +1,4 @@
+import type {FlagValues} from '../../core/command/flags.ts';
 import {groupReleases} from '../../core/ledger/group-releases.ts';
 import {parseRecordName} from '../../core/object/record-name.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
@@ -5,7 +6,7 @@ import {fail, type ExitCode} from '../../core/problem/problem.ts';
 import type {Shown} from '../../core/text/shown.ts';
 import {parts} from '../../use-cases/show-part.ts';
 import type {Run} from '../call.ts';
-import type {Command, Flag, FlagValues} from '../command.ts';
+import type {Command, Flag} from '../command.ts';
 import {globalFlags} from '../parse/global-flags.ts';
 import {findFlag, flagAwaitingValue, longNames, parseFlags, splitCommand} from '../parse/parse-flags.ts';
 import {parseRelease} from '../parse/release-name.ts';

@@ -1,5 +1,6 @@
-import {readHistory} from '../../core/ledger/read-history.ts';
+import {valued, yes} from '../../core/command/flags.ts';
 import {releaseNameOf} from '../../core/ledger/identity.ts';
+import {readHistory} from '../../core/ledger/read-history.ts';
 import type {History} from '../../core/ledger/types.ts';
 import {parseRecordName} from '../../core/object/record-name.ts';
 import {fail, ok, type ExitCode, type Problem, type Result} from '../../core/problem/problem.ts';
@@ -13,7 +14,6 @@ import {decodeFile, decodeStored, type DecodedFile, type LocalSession} from '../
 import {partOfRevision, parts, type Part} from '../../use-cases/show-part.ts';
 import type {Command, Context} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {valued, yes} from '../../core/command/flags.ts';
 import {expectWords} from '../parse/words.ts';
 import {decodeJson} from './decode/json.ts';
 import {decodeText} from './decode/text.ts';

@@ -1,17 +1,11 @@
+import {parseRevision, yes} from '../../core/command/flags.ts';
 import {anyDifference} from '../../core/diff/summary.ts';
 import {tellDiff} from '../../core/diff/tell.ts';
 import type {RevisionDiff} from '../../core/diff/types.ts';
-import {
-	fail,
-	ok,
-	type ExitCode,
-	type Problem,
-	type Result,
-} from '../../core/problem/problem.ts';
+import {fail, ok, type ExitCode, type Problem, type Result} from '../../core/problem/problem.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
 import {compareRevisions, type CompareQuery} from '../../use-cases/compare-revisions.ts';
 import type {Command, Context} from '../command.ts';
-import {parseRevision, yes} from '../../core/command/flags.ts';
 import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {diffJson} from './diff/json.ts';
 import {diffText} from './diff/text.ts';

@@ -1,8 +1,8 @@
+import {yes} from '../../core/command/flags.ts';
 import {isDrift} from '../../core/drift/is-drift.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
 import {inspectDrift} from '../../use-cases/inspect-drift.ts';
 import type {Command, Context} from '../command.ts';
-import {yes} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
 import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {driftJson} from './drift/json.ts';

@@ -1,4 +1,5 @@
 import {listGroupActions} from '../../actions/registry.ts';
+import {valued, yes, type Flag} from '../../core/command/flags.ts';
 import {leftIn} from '../../core/group/group-plan.ts';
 import type {GroupPlan} from '../../core/group/types.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
@@ -7,7 +8,6 @@ import type {Session} from '../../ports/session.ts';
 import {executeGroup} from '../../use-cases/execute-group.ts';
 import {rehearseGroup} from '../../use-cases/rehearse-group.ts';
 import type {Command, Context} from '../command.ts';
-import {valued, yes, type Flag} from '../../core/command/flags.ts';
 import {askForGroup, whyNotGroup} from './group/confirm.ts';
 import {followGroup} from './group/follow.ts';
 import {groupJson, groupOutcomeJson} from './group/json.ts';

@@ -1,19 +1,19 @@
+import {valued} from '../../core/command/flags.ts';
+import type {JournalEntry} from '../../core/journal/journal-text.ts';
+import {judgeLock} from '../../core/ledger/judge-lock.ts';
+import type {History, Lock} from '../../core/ledger/types.ts';
 import {lockTimeout} from '../../core/policy/lock-timeout.ts';
 import {policiesFor} from '../../core/policy/policy-for.ts';
-import {ownersOf} from '../../core/runbook/owners.ts';
-import type {History, Lock} from '../../core/ledger/types.ts';
-import {words} from '../../core/text/shown.ts';
-import {judgeLock} from '../../core/ledger/judge-lock.ts';
 import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import type {JournalEntry} from '../../ports/file-system.ts';
+import {ownersOf} from '../../core/runbook/owners.ts';
+import {words} from '../../core/text/shown.ts';
 import {loadHistory} from '../../use-cases/load-history.ts';
 import {readOwnEntries} from '../../use-cases/read-own-entries.ts';
 import type {Command, Context} from '../command.ts';
-import {valued} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
 import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {historyJson} from './history/json.ts';
 import {journalJson, journalText, paragraphs} from './history/journal.ts';
+import {historyJson} from './history/json.ts';
 import {historyText} from './history/text.ts';
 
 /** Exits 0 whenever the history can be read, even if the release is unhealthy. */

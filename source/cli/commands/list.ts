@@ -1,10 +1,10 @@
+import {yes} from '../../core/command/flags.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
-import type {Command, Context} from '../command.ts';
 import {joinShown, shown, words} from '../../core/text/shown.ts';
 import type {LedgerListing} from '../../ports/ledger-store.ts';
 import {listReleases} from '../../use-cases/list-releases.ts';
+import type {Command, Context} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {yes} from '../../core/command/flags.ts';
 import {expectWords} from '../parse/words.ts';
 import {listJson} from './list/json.ts';
 import {listTable} from './list/table.ts';

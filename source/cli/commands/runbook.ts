@@ -4,12 +4,12 @@ import {rows} from '../../core/runbook/rows.ts';
 import {noteInWords, type TeamNote, type TeamNotes} from '../../core/runbook/team-note.ts';
 import type {Row} from '../../core/runbook/types.ts';
 import {joinShown, shown, words, type Shown} from '../../core/text/shown.ts';
+import {suggest} from '../../core/text/suggest.ts';
 import {wrap} from '../../core/text/wrap.ts';
 import type {Command, Context} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {teamJson, teamText} from '../output/team-note.ts';
 import {cell, table} from '../output/table.ts';
-import {suggest} from '../../core/text/suggest.ts';
+import {teamJson, teamText} from '../output/team-note.ts';
 import {expectWords} from '../parse/words.ts';
 
 export const runbook: Command = {

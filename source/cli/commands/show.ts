@@ -1,15 +1,15 @@
+import {valued, yes} from '../../core/command/flags.ts';
 import {fail, ok, type ExitCode, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import {parts, showPart, type Part} from '../../use-cases/show-part.ts';
 import type {Command, Context} from '../command.ts';
-import {valued, yes} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
 import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
 import {expectWords} from '../parse/words.ts';
 import {journalReveal} from './show/journal-reveal.ts';
 import {parsePart} from './show/parse-part.ts';
-import {recover} from './show/recover.ts';
 import {printPart} from './show/print-part.ts';
+import {recover} from './show/recover.ts';
 
 /** Exits 8 if the release record is corrupt. */
 export const show: Command = {

@@ -1,3 +1,4 @@
+import {valued} from '../../core/command/flags.ts';
 import {ok, type ExitCode, type Result} from '../../core/problem/problem.ts';
 import type {LogFacts, Triage} from '../../core/runbook/types.ts';
 import type {Session} from '../../ports/session.ts';
@@ -5,7 +6,6 @@ import type {LocalSession} from '../../use-cases/decode-file.ts';
 import {explainLogFile} from '../../use-cases/explain-log.ts';
 import {triageWatched} from '../../use-cases/triage-watched.ts';
 import type {Command, Context} from '../command.ts';
-import {valued} from '../../core/command/flags.ts';
 import type {NamedRelease} from '../parse/release-name.ts';
 import {releaseNamed} from '../parse/release-named.ts';
 import {triageJson} from './triage/json.ts';

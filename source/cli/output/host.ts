@@ -1,6 +1,6 @@
 import process from 'node:process';
 
-export type Sink = {
+type Sink = {
 	readonly write: (text: string) => void;
 	readonly isTerminal: boolean;
 	/** The current terminal width, or null if it is unknown or the stream is not a terminal. */

@@ -3,7 +3,7 @@ import {headOf} from '../../core/text/width.ts';
 import type {Host} from './host.ts';
 
 /** A progress line on standard error. */
-export type Progress = {
+type Progress = {
 	/** Updates the progress. Nothing is drawn for the first half second. */
 	readonly say: (what: Shown, done: number, total: number | null) => void;
 	/** Erases the line. Call this before writing other output, and when finished. */

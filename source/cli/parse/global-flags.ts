@@ -1,5 +1,5 @@
-import type {Flag} from '../command.ts';
 import {choice, valued, yes} from '../../core/command/flags.ts';
+import type {Flag} from '../command.ts';
 
 /** Flags that every command accepts, before or after its name. Names follow kubectl; aliases follow Helm. */
 export const globalFlags: readonly Flag[] = [

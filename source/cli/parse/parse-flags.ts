@@ -1,11 +1,12 @@
 import meow from 'meow';
+import type {FlagValues} from '../../core/command/flags.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {parseDuration} from '../../core/text/parse-duration.ts';
 import {suggest} from '../../core/text/suggest.ts';
-import type {Flag, FlagValues} from '../command.ts';
+import type {Flag} from '../command.ts';
 import {parseSize} from './size.ts';
 
-export type ParsedArguments = {readonly words: readonly string[]; readonly flags: FlagValues};
+type ParsedArguments = {readonly words: readonly string[]; readonly flags: FlagValues};
 
 type Failure = ReturnType<typeof fail>;
 

@@ -1,5 +1,5 @@
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {parseRevision} from '../../core/command/flags.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 /** A release given on the command line. Omitted parts are null. */
 export type NamedRelease = {

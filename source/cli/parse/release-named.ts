@@ -1,6 +1,6 @@
+import {parseRevision, valued} from '../../core/command/flags.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Command, Context, Flag} from '../command.ts';
-import {parseRevision, valued} from '../../core/command/flags.ts';
 import {parseRelease, type NamedRelease} from './release-name.ts';
 import {expectWords} from './words.ts';
 

@@ -1,6 +1,6 @@
+import type {FlagValues} from '../../core/command/flags.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {SessionOptions} from '../../ports/session-options.ts';
-import type {FlagValues} from '../command.ts';
 
 const defaults = {
 	requestTimeout: 60,

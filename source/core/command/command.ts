@@ -1,6 +1,6 @@
-import {goDuration} from '../text/go-duration.ts';
-import {builtIn, type PolicyValues} from '../policy/policy.ts';
 import type {HelmFound} from '../helm/found.ts';
+import {builtIn, type PolicyValues} from '../policy/policy.ts';
+import {goDuration} from '../text/go-duration.ts';
 import {isReleaseName} from './valid-name.ts';
 
 export const hasControl = (text: string): boolean => /\p{Control}/v.test(text);
@@ -75,7 +75,7 @@ export const waitFlags = (helm: HelmFound | null, {wait, waitForJobs}: Pick<Poli
 	...waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : [],
 ];
 
-export type RollbackCommand = CommandTarget & {
+type RollbackCommand = CommandTarget & {
 	readonly to: number;
 	/** Defaults to the built-in settings. */
 	readonly policy?: PolicyValues;
@@ -97,7 +97,7 @@ export const rollbackCommand = ({policy = builtIn, ...target}: RollbackCommand):
 	...policy.forceConflicts ? ['--force-conflicts'] : [],
 ];
 
-export type UninstallCommand = CommandTarget & {
+type UninstallCommand = CommandTarget & {
 	readonly policy: Pick<PolicyValues, 'timeout' | 'wait' | 'noHooks'>;
 	readonly keepHistory: boolean;
 };

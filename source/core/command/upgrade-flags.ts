@@ -1,11 +1,11 @@
-import {settingsOf, type Policy} from '../policy/policy.ts';
 import type {HelmFound} from '../helm/found.ts';
+import {settingsOf, type Policy} from '../policy/policy.ts';
 import {tellSource} from '../policy/tell-source.ts';
 import {zeroTimeout} from '../policy/zero-timeout.ts';
 import {timeoutFlag, waitFlags} from './command.ts';
 
 /** The flags that a policy adds to a suggested `helm upgrade` command. */
-export type UpgradeShape = {
+type UpgradeShape = {
 	/** For the detected Helm version, or compatible with Helm 3 and 4 if Helm was not found. */
 	readonly flags: readonly string[];
 	/** The distinct sources of the settings. */

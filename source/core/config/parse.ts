@@ -12,7 +12,7 @@ import {openSource, type Source} from './source.ts';
 import {noConfig, type Config, type ConfigFault} from './types.ts';
 
 /** The parsed config, or all validation errors in file order. */
-export type ParsedConfig = {readonly ok: true; readonly value: Config} | {readonly ok: false; readonly faults: readonly ConfigFault[]};
+type ParsedConfig = {readonly ok: true; readonly value: Config} | {readonly ok: false; readonly faults: readonly ConfigFault[]};
 
 type FoundPolicies = {readonly release: PolicyTree | null; readonly policies: ReadPolicies | null; readonly releases: ReadReleases | null};
 

@@ -7,7 +7,7 @@ import {inWordsOf, isSilent, type Source, type Spot} from './source.ts';
 /** Reads one config field. If it is invalid, records the error in `source` and returns null. */
 export type Reader<T> = (spot: Spot, source: Source) => T | null;
 
-export type Entry = {readonly key: string; readonly keyAt: number; readonly value: Spot};
+type Entry = {readonly key: string; readonly keyAt: number; readonly value: Spot};
 
 const nameOf = ({name}: Spot): string => name === '' ? 'the file' : name;
 

@@ -1,14 +1,4 @@
-import {
-	LineCounter,
-	parseDocument,
-	isAlias,
-	isMap,
-	isScalar,
-	isSeq,
-	visit,
-	type Document,
-	type Node,
-} from 'yaml';
+import {isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, visit, type Document, type Node} from 'yaml';
 import type {ConfigFault} from './types.ts';
 
 /** A node in the config file. `name` is its path, such as `drift.ignore[0].paths`, and is empty for the root. */

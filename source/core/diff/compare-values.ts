@@ -1,6 +1,6 @@
-import {isList, isMapping} from '../record/json-kinds.ts';
 import {listFormOf, type ListForm, type ProvenLists} from '../drift/merge-keys.ts';
 import type {FieldPath, Segment} from '../drift/path.ts';
+import {isList, isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Place} from '../redact/redacted-whole.ts';
 import {pairItems} from './pair-items.ts';

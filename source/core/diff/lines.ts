@@ -1,7 +1,7 @@
 import {structuredPatch} from 'diff';
 
 /** A line of a text diff. `@` marks a hunk header. */
-export type TextLine = {readonly mark: '-' | '+' | ' ' | '@'; readonly text: string};
+type TextLine = {readonly mark: '-' | '+' | ' ' | '@'; readonly text: string};
 
 /** Larger diffs are unreadable and take quadratic time to compute. */
 const most = 1000;

@@ -1,14 +1,14 @@
-import {sameValue} from '../record/same-value.ts';
 import {keysOf} from '../drift/match-items.ts';
 import type {ListForm} from '../drift/merge-keys.ts';
 import type {Segment} from '../drift/path.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** The indexes of a list item in both revisions. An index is null if the item was added or removed. */
-export type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: Segment};
+type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: Segment};
 
 /** `moved` is true if the items common to both sides were reordered. */
-export type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly moved: boolean};
+type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly moved: boolean};
 
 type List = readonly JsonValue[];
 

@@ -9,7 +9,7 @@ import {chartDiffers} from './summary.ts';
 import type {DiffChange, ObjectDiff, RevisionDiff, Sum} from './types.ts';
 
 /** Both revisions must be registered with the redactor. `isLate` returns true once the time limit has passed. */
-export type Telling = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
+type Telling = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
 
 const roles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
 

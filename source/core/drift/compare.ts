@@ -1,15 +1,15 @@
 import {groupOf} from '../manifest/address.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {FieldPath} from './path.ts';
 import type {Difference} from './difference.ts';
 import {oursOf} from './fields/ours.ts';
 import type {ManagedEntry} from './fields/types.ts';
-import type {Fold, Surroundings} from './fold.ts';
 import {foldDifference, type FoldGround} from './fold-difference.ts';
+import type {Fold, Surroundings} from './fold.ts';
 import {judgeExtra, type ExtraGround} from './judge-extra.ts';
 import {leavesOf} from './leaves.ts';
 import {isCollection, partsOf} from './parts.ts';
+import type {FieldPath} from './path.ts';
 import {provenLists} from './proven-lists.ts';
 import {servedSecret} from './served-secret.ts';
 import type {DriftWarning, Extra, Folded, RawChange} from './types.ts';

@@ -1,7 +1,7 @@
-import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import type {JsonValue} from '../record/types.ts';
 
-export type Owner = {
+type Owner = {
 	/** The release's name and namespace. */
 	readonly release: string;
 	readonly namespace: string;

@@ -1,5 +1,5 @@
-import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import type {JsonValue} from '../record/types.ts';
 import type {Difference} from './difference.ts';
 import {blameOf} from './fields/blame.ts';
 import {valueAt} from './fields/steps.ts';
@@ -22,7 +22,7 @@ export type ExtraGround = {
  * `change` means drift. `left` marks a field with an API default that an earlier revision set and that client-side
  * apply leaves behind.
  */
-export type ExtraVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: Extra; readonly left: boolean};
+type ExtraVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: Extra; readonly left: boolean};
 
 const defaulted: ReadonlySet<string> = new Set(defaultNames);
 

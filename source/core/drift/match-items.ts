@@ -1,6 +1,6 @@
-import type {JsonValue} from '../record/types.ts';
 import {isList, isMapping} from '../record/json-kinds.ts';
 import {sameValue} from '../record/same-value.ts';
+import type {JsonValue} from '../record/types.ts';
 import type {Segment} from './path.ts';
 
 /** The indexes of a list item on both sides. An index is null if the item is missing on that side. */

@@ -1,5 +1,5 @@
-import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import type {JsonValue} from '../record/types.ts';
 import {isSequence} from './merge-keys.ts';
 
 /** Matches references such as `$(HOST):80`, but not the escaped form `$$(HOST)`. */

@@ -34,7 +34,7 @@ const noMarks: DriftWarning = {
 	message: 'The live resource has no Helm ownership metadata. The next upgrade adds it if the resource is in the deployed revision, and fails otherwise. Helm 4.3 does not delete the resource on uninstall.',
 };
 
-export type FoldedMarks = {readonly changes: readonly RawChange[]; readonly folded: readonly Folded[]; readonly warnings: readonly DriftWarning[]};
+type FoldedMarks = {readonly changes: readonly RawChange[]; readonly folded: readonly Folded[]; readonly warnings: readonly DriftWarning[]};
 
 /**
  * Ignores missing ownership metadata, with a warning, if neither Helm nor kubectl manages the resource. Tools such as

@@ -1,5 +1,5 @@
-import type {JsonValue} from '../record/types.ts';
 import {isList, isMapping} from '../record/json-kinds.ts';
+import type {JsonValue} from '../record/types.ts';
 import type {Difference} from './difference.ts';
 import type {ManagedEntry} from './fields/types.ts';
 import {placeOf} from './folds/shapes/place-of.ts';

@@ -1,9 +1,9 @@
 import type {ManifestDocument} from '../manifest/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
 import {redactedWhole} from '../redact/redacted-whole.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {sameValue} from '../record/same-value.ts';
 import {placeAt, valueAt} from './fields/steps.ts';
 import type {FieldPath, Segment} from './path.ts';
 import type {ObjectDrift} from './types.ts';
@@ -49,7 +49,7 @@ const redactedAlone = (redactor: Pick<Redactor, 'json'>, {apiVersion, kind}: Nam
 
 type Named = Pick<ObjectDrift, 'apiVersion' | 'kind'>;
 
-export type ShownObject = Named & {readonly document: Pick<ManifestDocument, 'value'> | null; readonly live: JsonValue};
+type ShownObject = Named & {readonly document: Pick<ManifestDocument, 'value'> | null; readonly live: JsonValue};
 
 export type RedactedField = (path: FieldPath, value: JsonValue) => JsonValue;
 

@@ -1,12 +1,12 @@
-import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import {sameValue} from '../record/same-value.ts';
+import type {JsonValue} from '../record/types.ts';
 import type {Difference} from './difference.ts';
 import {valueAt} from './fields/steps.ts';
 import {asServed} from './next/as-served.ts';
 
 /** `arrived` lists the `stringData` keys whose values match the live `data`. */
-export type Served = {readonly desired: JsonValue; readonly arrived: readonly Difference[]};
+type Served = {readonly desired: JsonValue; readonly arrived: readonly Difference[]};
 
 /**
  * Moves a Secret's `stringData` into `data`, so that a changed key produces a single difference. Matching keys are

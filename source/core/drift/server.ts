@@ -1,12 +1,12 @@
 import {groupOf} from '../manifest/address.ts';
-import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import type {JsonValue} from '../record/types.ts';
 import {compareObjects, textOf, type Comparison, type Sides} from './compare.ts';
 import type {Difference} from './difference.ts';
 import {valueAt} from './fields/steps.ts';
 import {foldDifference} from './fold-difference.ts';
-import {isHolder} from './next/claims.ts';
 import {asServed} from './next/as-served.ts';
+import {isHolder} from './next/claims.ts';
 import {isAround, type FieldPath} from './path.ts';
 import {provenLists} from './proven-lists.ts';
 import type {Folded, RawChange} from './types.ts';

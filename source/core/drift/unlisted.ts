@@ -1,7 +1,7 @@
 import {addressOf} from '../manifest/address.ts';
 import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
-import type {JsonValue} from '../record/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import type {JsonValue} from '../record/types.ts';
 
 /** A live resource that has the release's ownership metadata but is not in its manifest. */
 export type Unlisted = {

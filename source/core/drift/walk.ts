@@ -1,18 +1,11 @@
-import type {JsonValue} from '../record/types.ts';
 import {isList, isMapping, type Mapping} from '../record/json-kinds.ts';
 import {sameValue} from '../record/same-value.ts';
+import type {JsonValue} from '../record/types.ts';
 import type {Difference, Duplicate, Standing} from './difference.ts';
 import {rootTypeOf} from './folds/shapes/kinds.ts';
 import {isDataName} from './judge-extra.ts';
+import {matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type Match, type Matches} from './match-items.ts';
 import {isMeantOrder} from './meant-order.ts';
-import {
-	matchByKeys,
-	matchByPosition,
-	matchByValue,
-	matchInAnyOrder,
-	type Match,
-	type Matches,
-} from './match-items.ts';
 import {isOrderless, isPiece, listFormOf, type ProvenLists} from './merge-keys.ts';
 import type {FieldPath} from './path.ts';
 

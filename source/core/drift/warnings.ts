@@ -1,9 +1,9 @@
 import type {JsonValue} from '../record/types.ts';
 import type {Duplicate} from './difference.ts';
 import {valueAt} from './fields/steps.ts';
-import {printPath, type FieldPath} from './path.ts';
 import type {ManagedEntry} from './fields/types.ts';
 import type {NextWrites} from './next/next-writes.ts';
+import {printPath, type FieldPath} from './path.ts';
 import type {DriftWarning, Folded} from './types.ts';
 
 const items: Readonly<Record<string, string>> = {env: 'env', ports: 'port', volumeMounts: 'mount', volumes: 'volume'};

@@ -3,9 +3,9 @@ import {createCourse, type Course} from './course.ts';
 import {judgeText, type Fault} from './judge-text.ts';
 import {mergeFindings, type Draft} from './merge.ts';
 import {messagesOf} from './message.ts';
+import {createPieces, type Pieces} from './pieces.ts';
 import {bestReading, type Reading} from './reading.ts';
 import type {Hit, Position} from './scan.ts';
-import {createPieces, type Pieces} from './pieces.ts';
 import type {ExplainFinding} from './types.ts';
 import {contextOf, scan} from './vocabulary.ts';
 

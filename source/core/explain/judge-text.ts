@@ -1,10 +1,10 @@
-import type {RuleId} from './rule-id.ts';
-import {depths} from './fragments/fragment.ts';
 import {fixedFieldIn} from './fixed-fields.ts';
+import {depths} from './fragments/fragment.ts';
 import {conflictsIn, labelledManager} from './names/managers.ts';
 import {addressOfMention, mayBeSame, objectsIn, type Mention} from './names/objects.ts';
 import {pathIn} from './names/paths.ts';
 import {namespaceIn, releaseIn, statedNamespace} from './names/releases.ts';
+import type {RuleId} from './rule-id.ts';
 import type {Fragment, Names} from './types.ts';
 import {fragmentsOf, scan} from './vocabulary.ts';
 

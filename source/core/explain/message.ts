@@ -1,6 +1,6 @@
-import type {Hit, Position} from './scan.ts';
-import type {Pieces} from './pieces.ts';
 import {byLook, type Joint} from './joints.ts';
+import type {Pieces} from './pieces.ts';
+import type {Hit, Position} from './scan.ts';
 import {anyWidths, breakBefore, narrow, type Break, type Widths} from './wrapping.ts';
 
 /** The log text around a match, joined into one string. */

@@ -23,4 +23,3 @@ export const bestReading = (readings: readonly Reading[]): Reading | null => {
 
 	return found;
 };
-

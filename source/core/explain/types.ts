@@ -1,5 +1,5 @@
-import type {RuleId} from './rule-id.ts';
 import type {Confidence} from './confidence.ts';
+import type {RuleId} from './rule-id.ts';
 
 /** Names extracted from an error message. Each is null if the message does not include it. */
 export type Names = {

@@ -16,7 +16,7 @@ const groupDigest = ({action, members}: Pick<GroupPlan, 'action' | 'members'>): 
 	members.map(({release, after, skip, plan}) => [release, after, skip === null, skip === null ? plan?.digest ?? null : null]),
 ])).digest('hex');
 
-export type GroupFacts = Pick<GroupPlan, 'action' | 'members' | 'notes' | 'resumes'> & {
+type GroupFacts = Pick<GroupPlan, 'action' | 'members' | 'notes' | 'resumes'> & {
 	/** The kube context name, or the server address if there is no context. */
 	readonly place: string;
 };

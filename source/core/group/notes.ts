@@ -4,7 +4,7 @@ import {needsOf, type Dependencies} from './dependencies.ts';
 import type {PastRun} from './past-run.ts';
 import type {GroupAction, GroupMember} from './types.ts';
 
-export type NoteFacts = {
+type NoteFacts = {
 	readonly action: GroupAction;
 	readonly members: readonly GroupMember[];
 	readonly dependencies: Dependencies;

@@ -3,7 +3,7 @@ import {dependentsOf, needsOf, type Dependencies} from './dependencies.ts';
 import type {GroupAction} from './types.ts';
 
 /** `after` lists the group members that must run before this release. */
-export type Ordered = {readonly release: string; readonly after: readonly string[]};
+type Ordered = {readonly release: string; readonly after: readonly string[]};
 
 /**
  * Sorts releases into execution order: dependencies first for a rollback, dependents first for an uninstall. Unrelated

@@ -1,12 +1,6 @@
 import type {HelmOutcome} from '../plan/outcome.ts';
 import type {Problem, ProblemCode} from '../problem/problem.ts';
-import type {
-	GroupMember,
-	GroupOutcome,
-	GroupPlan,
-	MemberOutcome,
-	MemberState,
-} from './types.ts';
+import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
 
 export const groupBefore = (plan: GroupPlan): GroupOutcome => ({
 	plan,

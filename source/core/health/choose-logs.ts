@@ -6,7 +6,7 @@ import type {LogSource} from './types.ts';
 export type LogCandidate = {readonly address: string; readonly pods: readonly JudgedPod[]};
 
 /** A container log to fetch, with the address of the resource it belongs to. */
-export type LogChoice = {readonly address: string; readonly source: LogSource};
+type LogChoice = {readonly address: string; readonly source: LogSource};
 
 /** Picks the least healthy current pod whose failing container has run at least once and so has a log. */
 const speaker = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice: LogChoice; readonly badness: number}> => {

@@ -8,7 +8,7 @@ export type Family = {
 	readonly between: readonly ApiObject[];
 };
 
-export type FindFamily = (owner: ApiObject) => Family;
+type FindFamily = (owner: ApiObject) => Family;
 
 /** Deep enough for custom resource → CronJob → Job → Pod. */
 const deepest = 4;

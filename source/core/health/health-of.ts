@@ -2,6 +2,7 @@ import {groupOf} from '../manifest/address.ts';
 import {isApiObject, textAt, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
 import {judgeConditions, judgeFirst} from './common.ts';
+import {isOwnGroup} from './kinds-with-pods.ts';
 import {judgeApiService} from './kinds/api-service.ts';
 import {judgeAutoscaler} from './kinds/autoscaler.ts';
 import {judgeClaim} from './kinds/claim.ts';
@@ -19,7 +20,6 @@ import {judgeReplicaSet} from './kinds/replica-set.ts';
 import {judgeService} from './kinds/service.ts';
 import {judgeStatefulSet} from './kinds/stateful-set.ts';
 import {judgeVolume} from './kinds/volume.ts';
-import {isOwnGroup} from './kinds-with-pods.ts';
 import type {Judgement} from './types.ts';
 import {ready, unknown} from './words.ts';
 

@@ -1,20 +1,13 @@
 import {lastRevision} from './believed.ts';
 import {effectiveTimeout, type EffectiveTimeout} from './effective-timeout.ts';
-import {isPending} from './status.ts';
-import {supersededByPending} from './superseded-by-pending.ts';
-import {
-	ageOf,
-	defaultTimeout,
-	isOverdue,
-	staleThreshold,
-} from './lock-clock.ts';
+import {ageOf, defaultTimeout, isOverdue, staleThreshold} from './lock-clock.ts';
 import type {LockInput} from './lock-input.ts';
 import {noSigns, type LockSigns} from './lock-signs.ts';
 import {lockReasons} from './lock-words.ts';
+import {isPending} from './status.ts';
+import {supersededByPending} from './superseded-by-pending.ts';
 import {millisecondsOf, utcOf} from './times.ts';
 import type {History, Lock, LockVerdict, Revision} from './types.ts';
-
-export type {LockInput, LiveWhole} from './lock-input.ts';
 
 const timeoutOf = (history: Pick<History, 'revisions'>, {timeout, policyTimeout = null}: LockInput): EffectiveTimeout => timeout === undefined ? effectiveTimeout(history, policyTimeout) : {seconds: timeout, of: null, from: null};
 

@@ -1,10 +1,10 @@
 import {ago, span} from '../text/times.ts';
 import type {EffectiveTimeout} from './effective-timeout.ts';
-import type {LockInput} from './lock-input.ts';
 import {ageOf, staleThreshold} from './lock-clock.ts';
+import type {LockInput} from './lock-input.ts';
 import {noSigns} from './lock-signs.ts';
-import {capital} from './words.ts';
 import type {History, LockVerdict, Revision} from './types.ts';
+import {capital} from './words.ts';
 
 /**
  * `since` is the record's creation time in epoch milliseconds. `byClient` is the verdict before considering live

@@ -1,11 +1,11 @@
 import {parseRecordName} from '../object/record-name.ts';
 import type {StoredObject} from '../object/stored-object.ts';
 import {isHelm2} from '../record/helm2.ts';
-import {listNumbers} from './words.ts';
 import type {Group} from './group.ts';
 import {labelStatus, storedRevision} from './identity.ts';
 import {isStatus} from './status.ts';
 import type {LedgerRecord, ReleaseRow} from './types.ts';
+import {listNumbers} from './words.ts';
 
 type RowFault = ReleaseRow['faults'][number];
 

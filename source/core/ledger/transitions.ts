@@ -12,7 +12,7 @@ export type WrittenRecord = 'new' | 'last' | 'original' | 'every-deployed' | 'ev
  * A null `from` creates the record, a null `to` deletes it, and a null `description` leaves the description unchanged.
  * `over` lists the statuses of the latest record that allow the operation to start, where null means no record.
  */
-export type Transition = {
+type Transition = {
 	readonly operation: Operation;
 	readonly record: WrittenRecord;
 	readonly from: Status | null;

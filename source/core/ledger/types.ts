@@ -42,7 +42,7 @@ export type Anomaly = {
 };
 
 /** An interrupted `pending-*` revision that no longer locks the release, because revision `releasedBy` followed it. */
-export type Scar = {readonly releasedBy: number};
+type Scar = {readonly releasedBy: number};
 
 export type Revision = {
 	/** Taken from the body, falling back to the label and then the object name. */

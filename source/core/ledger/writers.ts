@@ -2,7 +2,7 @@ import type {StoredObject, Writer} from '../object/stored-object.ts';
 import {latest, millisecondsOf} from './times.ts';
 
 /** The Helm CLI writes release records as `Helm`, but chart resources as `helm` (verified on 3.22.0 and 4.3.1). */
-export const helmManager = 'Helm';
+const helmManager = 'Helm';
 
 /**
  * Tools that write records through the Helm SDK, keyed by field manager prefix.

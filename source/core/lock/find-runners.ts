@@ -1,6 +1,6 @@
 import type {JsonValue} from '../record/types.ts';
-import {runnerKinds, type RunnerKind} from './runner-kinds.ts';
 import {podFacts, type PodFacts} from './pod-facts.ts';
+import {runnerKinds, type RunnerKind} from './runner-kinds.ts';
 import type {Runner, RunnerTie} from './types.ts';
 
 /** Identifies the pending record whose Helm client to find. `since` is its creation time in epoch milliseconds. */

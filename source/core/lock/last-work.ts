@@ -1,7 +1,7 @@
 import type {ObjectDrift} from '../drift/types.ts';
+import {millisecondsOf} from '../ledger/times.ts';
 import {liveObjectOf} from '../object/live-object.ts';
 import type {Writer} from '../object/stored-object.ts';
-import {millisecondsOf} from '../ledger/times.ts';
 import {isHelm} from './movement.ts';
 
 /** A write by Helm to the resource `what`. `at` is the server time in epoch milliseconds. */
@@ -10,7 +10,7 @@ export type LastWork = {readonly what: string; readonly manager: string; readonl
 /** `objects` is the number of inspected resources that have managedFields. */
 export type WorkSeen = {readonly newest: LastWork | null; readonly objects: number};
 
-export type Written = {readonly address: string; readonly writers: readonly Writer[]};
+type Written = {readonly address: string; readonly writers: readonly Writer[]};
 
 /** Omits resources that were not read or are not in a manifest. */
 export const writtenObjects = (objects: ReadonlyArray<Pick<ObjectDrift, 'address' | 'state' | 'live'>>): readonly Written[] => objects

@@ -1,9 +1,9 @@
-import type {StoredObject, Writer} from '../object/stored-object.ts';
 import {firstDifference} from '../ledger/compare.ts';
 import {revisionOfRecord} from '../ledger/identity.ts';
 import {millisecondsOf} from '../ledger/times.ts';
 import {recordInWords} from '../ledger/words.ts';
 import {writesAsHelm} from '../ledger/writers.ts';
+import type {StoredObject, Writer} from '../object/stored-object.ts';
 import type {Movement, Sample, SampledObject, Samples} from './types.ts';
 
 /**

@@ -1,6 +1,6 @@
 import {objectsAt, specOf, statusOf, textListAt} from '../health/read.ts';
-import {filledTextAt, isApiObject, objectAt, textAt, textsAt, type ApiObject} from '../object/api-value.ts';
 import {latest, millisecondsOf} from '../ledger/times.ts';
+import {filledTextAt, isApiObject, objectAt, textAt, textsAt, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** The pod details needed to decide whether it ran a Helm client. */

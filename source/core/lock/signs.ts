@@ -1,16 +1,16 @@
-import type {Known} from '../problem/known.ts';
 import type {LockSigns} from '../ledger/lock-signs.ts';
-import {lastHelmWrite} from '../ledger/writers.ts';
 import {millisecondsOf} from '../ledger/times.ts';
 import type {Revision} from '../ledger/types.ts';
+import {lastHelmWrite} from '../ledger/writers.ts';
+import type {Known} from '../problem/known.ts';
 import {isYounger} from './find-runners.ts';
 import type {LastWork, WorkSeen} from './last-work.ts';
-import {movementInWords, runnerInWords} from './words.ts';
 import {describeRunningHelm, type OwnRun} from './own-run.ts';
 import type {Runner, Runners, Samples} from './types.ts';
+import {movementInWords, runnerInWords} from './words.ts';
 
 /** Facts collected about a lock, other than its age. */
-export type LockFacts = {
+type LockFacts = {
 	readonly samples: Known<Samples>;
 	readonly runners: Known<Runners>;
 	readonly ownRun: Known<OwnRun | null>;

@@ -1,5 +1,5 @@
+import {isMapping, type Mapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {type Mapping, isMapping} from '../record/json-kinds.ts';
 import {groupOf, type KindScope} from './address.ts';
 import {filledStringAt} from './plain.ts';
 import type {ManifestDocument} from './types.ts';

@@ -1,10 +1,10 @@
-import {type Mapping, isMapping} from '../record/json-kinds.ts';
-import {filledStringAt, stringsAt} from './plain.ts';
+import {isMapping, type Mapping} from '../record/json-kinds.ts';
 import {wrongMetadata, type WrongPart} from './object-meta.ts';
+import {filledStringAt, stringsAt} from './plain.ts';
 import type {ManifestDocument, ManifestFaultCode} from './types.ts';
 
 /** The type and identifying metadata of a document. */
-export type Head = Pick<ManifestDocument, 'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'>;
+type Head = Pick<ManifestDocument, 'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'>;
 
 /** An error located by field path, before its line and column are resolved. */
 export type HeadFault = {readonly code: ManifestFaultCode; readonly message: string; readonly path: WrongPart['path']};

@@ -1,6 +1,6 @@
 /** Flattens lists as Helm does (`UnstructuredJSONScheme` in apimachinery, `FlattenListVisitor` in cli-runtime). */
+import {isMapping, type Mapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {type Mapping, isMapping} from '../record/json-kinds.ts';
 import {filledStringAt} from './plain.ts';
 
 /** Helm treats any resource with an `items` field as a list, regardless of its kind. */
@@ -10,7 +10,7 @@ export const isList = (value: Mapping): boolean => Object.hasOwn(value, 'items')
  * A list item with its path in the document, the kind of its list and its index. `isNested` means that the list is
  * inside another list.
  */
-export type ListItem = {
+type ListItem = {
 	readonly value: JsonValue;
 	readonly path: ReadonlyArray<string | number>;
 	readonly listed: {readonly kind: string; readonly index: number};

@@ -4,7 +4,7 @@ import type {WrongPart} from './object-meta.ts';
 import {readYaml} from './read-yaml.ts';
 
 /** A one-based line and column in the whole manifest. */
-export type Position = {readonly line: number; readonly column: number};
+type Position = {readonly line: number; readonly column: number};
 
 /** Converts an offset in a document to its position in the manifest. */
 export type PositionAt = (offset: number) => Position;

@@ -1,5 +1,5 @@
+import {isMapping, type Mapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {type Mapping, isMapping} from '../record/json-kinds.ts';
 import {chunks, type Chunk} from './chunks.ts';
 import {gluedFaults, valueFaults, type ValueFault} from './faults.ts';
 import {emptyHead, headFaults, headOf, type HeadFault} from './head.ts';

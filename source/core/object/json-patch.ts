@@ -1,5 +1,5 @@
-import {sameValue} from '../record/same-value.ts';
 import {isList, isMapping, type Mapping} from '../record/json-kinds.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** The subset of JSON Patch (RFC 6902) that this tool sends. Paths are JSON Pointers (RFC 6901). */
@@ -71,7 +71,7 @@ const editedAt = (value: JsonValue, keys: readonly string[], edit: Edit): JsonVa
 };
 
 /** The patched document, or the first operation that failed. */
-export type Patched = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly failed: JsonPatchOperation};
+type Patched = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly failed: JsonPatchOperation};
 
 /** Applies a JSON Patch atomically, as the API server does (RFC 6902). */
 export const applyJsonPatch = (document: JsonValue, patch: JsonPatch): Patched => {

@@ -3,9 +3,9 @@ import {createJsonCursor, skipSpace} from '../record/json-cursor.ts';
 import {skipValue} from '../record/json-value.ts';
 
 /** A parsed value with its source text and 1-based starting line. */
-export type ReadValue = {readonly value: unknown; readonly text: string; readonly line: number};
+type ReadValue = {readonly value: unknown; readonly text: string; readonly line: number};
 
-export type ReadFault = {readonly message: string; readonly line: number};
+type ReadFault = {readonly message: string; readonly line: number};
 
 export type ReadValues = {readonly values: readonly ReadValue[]; readonly faults: readonly ReadFault[]};
 

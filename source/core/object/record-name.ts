@@ -1,4 +1,4 @@
-export type RecordName = {readonly release: string; readonly revision: number};
+type RecordName = {readonly release: string; readonly revision: number};
 
 const helmPattern = /^sh\.helm\.release\.v1\.(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/v;
 const tillerPattern = /^(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/v;

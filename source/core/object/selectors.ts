@@ -1,9 +1,9 @@
 import {isApiObject, objectAt, textAt, textsAt, type ApiObject} from './api-value.ts';
 
-export type Selects = (object: ApiObject) => boolean;
+type Selects = (object: ApiObject) => boolean;
 
 /** One entry of `matchExpressions`. Every other form of label selector reduces to these. */
-export type LabelRequirement = {readonly key: string; readonly operator: string | null; readonly values: readonly string[]};
+type LabelRequirement = {readonly key: string; readonly operator: string | null; readonly values: readonly string[]};
 
 export const matchesRequirement = ({key, operator, values}: LabelRequirement, labels: Readonly<Record<string, string>>): boolean => {
 	const exists = Object.hasOwn(labels, key);

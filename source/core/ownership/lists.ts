@@ -1,7 +1,7 @@
 import type {ManifestObject} from '../manifest/objects.ts';
 import type {OwnedObject} from './types.ts';
 
-export type ListedBy = {readonly revision: number; readonly objects: readonly ManifestObject[]};
+type ListedBy = {readonly revision: number; readonly objects: readonly ManifestObject[]};
 
 /** A resource and all revisions that contain it. The document comes from the first of those revisions. */
 export type ListedObject = {readonly object: ManifestObject; readonly revisions: readonly number[]};

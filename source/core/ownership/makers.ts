@@ -3,7 +3,7 @@ import type {JsonValue} from '../record/types.ts';
 import type {Tool} from './tool-marks.ts';
 
 /** A custom resource kind that tells a controller to manage a Helm release. */
-export type MakerKind = {readonly tool: Tool; readonly group: string; readonly kind: string};
+type MakerKind = {readonly tool: Tool; readonly group: string; readonly kind: string};
 
 /** Covers Flux, the k3s and RKE2 Helm controller, and Crossplane's Helm provider. */
 export const makerKinds: readonly MakerKind[] = [

@@ -5,7 +5,7 @@ import {writersOf} from '../object/writers.ts';
 export type Tool = 'flux' | 'argocd' | 'terraform' | 'rancher' | 'fleet' | 'pulumi' | 'crossplane' | 'k3s';
 
 /** A tool and the label, annotation or field manager that identified it. */
-export type ToolMark = {readonly tool: Tool; readonly mark: string};
+type ToolMark = {readonly tool: Tool; readonly mark: string};
 
 /**
  * Labels and annotations that tools add to the resources they manage.

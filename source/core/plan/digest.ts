@@ -1,12 +1,12 @@
 import {createHash} from 'node:crypto';
 import {printPath} from '../drift/path.ts';
+import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import {compareText} from '../ledger/compare.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {ObjectPatch, PinnedRecord, PlanAction, PlannedObject, PlanStep} from './types.ts';
 
 /** The parts of a plan that must not change between preview and execution. */
-export type Digested = {
+type Digested = {
 	readonly action: PlanAction;
 	readonly cluster: ClusterIdentity;
 	readonly records: readonly PinnedRecord[];

@@ -1,6 +1,6 @@
-import type {History} from '../ledger/types.ts';
 import {deployedRevision, lastRevision} from '../ledger/believed.ts';
 import {isPending} from '../ledger/status.ts';
+import type {History} from '../ledger/types.ts';
 import {timeoutCause} from '../policy/timeout-cause.ts';
 import {howHelmEnded} from './helm-error.ts';
 import type {RollbackOutcome} from './outcome.ts';

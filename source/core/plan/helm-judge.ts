@@ -4,7 +4,7 @@ import type {SeenRecord} from './strangers.ts';
 import type {Plan} from './types.ts';
 
 /** Separates the revision that the action wrote from concurrent writes by other clients. */
-export type Whose = {readonly revision: number | null; readonly strangers: readonly Stranger[]};
+type Whose = {readonly revision: number | null; readonly strangers: readonly Stranger[]};
 
 /**
  * The action-specific part of running Helm: evaluating and describing the result. Backup, stale-plan checks,

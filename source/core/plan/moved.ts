@@ -1,7 +1,7 @@
-import {sameValue} from '../record/same-value.ts';
-import {printPath} from '../drift/path.ts';
 import {quoteCommand} from '../command/command.ts';
+import {printPath} from '../drift/path.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {PinnedRecord, Plan, PlannedObject} from './types.ts';
 
 type State = Pick<PinnedRecord, 'name' | 'uid' | 'resourceVersion'>;

@@ -1,5 +1,5 @@
-import type {History, ReleaseReference} from '../ledger/types.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
+import type {History, ReleaseReference} from '../ledger/types.ts';
 import {planDigest} from './digest.ts';
 import {isProtectedPlace, type Protection} from './protected.ts';
 import {verdictOf} from './reasons.ts';

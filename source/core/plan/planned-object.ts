@@ -1,8 +1,8 @@
 import {marksOf} from '../drift/marks.ts';
+import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {liveObjectOf} from '../object/live-object.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {PlannedObject} from './types.ts';
 
 /** Omitted properties default to null or empty, meaning unknown. */

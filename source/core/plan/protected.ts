@@ -1,5 +1,5 @@
-import {matchesGlob, type Glob} from '../text/glob.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
+import {matchesGlob, type Glob} from '../text/glob.ts';
 
 const marks = ['prod', 'prd', 'live'];
 

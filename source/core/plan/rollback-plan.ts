@@ -1,6 +1,6 @@
+import {compareManifests, type ManifestChanges} from '../manifest/compare-manifests.ts';
 import {knownKinds} from '../manifest/declared-kinds.ts';
 import {manifestObjects} from '../manifest/objects.ts';
-import {compareManifests, type ManifestChanges} from '../manifest/compare-manifests.ts';
 import {methodOf, revisionOf, type RollbackFacts} from './facts.ts';
 import {hookWords, rollbackHooks} from './hooks.ts';
 import {planNotes} from './notes.ts';

@@ -1,8 +1,8 @@
 import {Buffer} from 'node:buffer';
 import {createHash} from 'node:crypto';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
-import {recordAddress} from './writes/record-address.ts';
 import type {Plan, PlannedPatch} from './types.ts';
+import {recordAddress} from './writes/record-address.ts';
 
 /** This is not a valid Kubernetes name, so it cannot collide with a release record's file. */
 export const planFile = '_plan.json';

@@ -1,6 +1,6 @@
-import {counted} from '../text/plural.ts';
 import {rollbackCommand} from '../command/command.ts';
 import {policyValues} from '../policy/policy.ts';
+import {counted} from '../text/plural.ts';
 import {whyNoRollback, type RollbackFacts} from './facts.ts';
 import {backupOfAll, checkStep, watchStep} from './shared-steps.ts';
 import type {PlannedObject, PlanStep} from './types.ts';

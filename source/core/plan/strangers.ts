@@ -1,5 +1,5 @@
-import type {History, Revision} from '../ledger/types.ts';
 import {isPending} from '../ledger/status.ts';
+import type {History, Revision} from '../ledger/types.ts';
 import {rollbackTarget} from '../runbook/rollback-target.ts';
 import {capitalised} from './capitalised.ts';
 import type {Stranger} from './outcome.ts';

@@ -4,13 +4,7 @@ import type {Blame} from '../drift/types.ts';
 import {tellSide, told, type ToldLine} from '../print/told.ts';
 import type {Redactor} from '../redact/redactor.ts';
 import {tellManifestChange} from './tell-change.ts';
-import type {
-	Plan,
-	PlannedChange,
-	PlannedField,
-	PlannedObject,
-	PlannedPatch,
-} from './types.ts';
+import type {Plan, PlannedChange, PlannedField, PlannedObject, PlannedPatch} from './types.ts';
 
 type Redacting = Pick<Redactor, 'json' | 'fingerprint'>;
 

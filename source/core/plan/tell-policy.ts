@@ -1,6 +1,6 @@
+import {settingsOf, type Policy, type PolicyName, type PolicyOperation, type Setting} from '../policy/policy.ts';
 import {tellSource} from '../policy/tell-source.ts';
 import {duration} from '../text/times.ts';
-import {settingsOf, type Policy, type PolicyName, type PolicyOperation, type Setting} from '../policy/policy.ts';
 import type {Plan} from './types.ts';
 
 /** Appends the source of the setting unless it is the built-in default. */

@@ -1,11 +1,11 @@
-import type {ClusterIdentity} from '../helm/cluster-identity.ts';
+import type {WriteMethod} from '../drift/next/types.ts';
 import type {FieldPath} from '../drift/path.ts';
 import type {Blame, OutcomeWord} from '../drift/types.ts';
-import type {WriteMethod} from '../drift/next/types.ts';
+import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {ReleaseReference} from '../ledger/types.ts';
 import type {ObjectName} from '../manifest/address.ts';
-import type {JsonValue} from '../record/types.ts';
 import type {Policy} from '../policy/policy.ts';
+import type {JsonValue} from '../record/types.ts';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type StopReason = {

@@ -1,9 +1,9 @@
-import type {WaitStrategy} from './policy.ts';
 import {foundIn, layersOf} from './policy-for.ts';
+import type {WaitStrategy} from './policy.ts';
 import type {PolicyEntry, ReleasePolicies, Written} from './types.ts';
 
 /** A combination of settings that enables waiting for Jobs while the wait strategy is `hookOnly`. */
-export type Clash = {
+type Clash = {
 	readonly jobs: Written<boolean>;
 	readonly wait: Written<WaitStrategy>;
 	readonly operation: 'rollback' | 'upgrade';

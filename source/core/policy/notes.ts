@@ -3,14 +3,14 @@ import type {HelmFound} from '../helm/found.ts';
 import {capital, joinAnd} from '../ledger/words.ts';
 import {ownerNames} from '../ownership/owner-words.ts';
 import type {Owner} from '../ownership/types.ts';
-import type {Policy, PolicyOperation, Setting} from './policy.ts';
 import {settlesAny} from './policy-for.ts';
+import type {Policy, PolicyOperation, Setting} from './policy.ts';
 import {tellSource} from './tell-source.ts';
 import type {ReleasePolicies} from './types.ts';
 import {zeroTimeout} from './zero-timeout.ts';
 
 /** The subset of a plan's facts needed to build its policy notes. */
-export type PolicyFacts = {
+type PolicyFacts = {
 	readonly release: {readonly name: string};
 	readonly cluster: Pick<ClusterIdentity, 'context' | 'namespace'>;
 	readonly helm: HelmFound | null;

@@ -1,18 +1,6 @@
 import {matchesGlob} from '../text/glob.ts';
-import {
-	builtInOf,
-	flagNames,
-	mapPolicy,
-	settingsOf,
-	type Policy,
-	type PolicyFlags,
-	type PolicyName,
-	type PolicyOperation,
-	type PolicySource,
-	type PolicyValues,
-	type Setting,
-} from './policy.ts';
 import {inOrder} from './inherit.ts';
+import {builtInOf, flagNames, mapPolicy, settingsOf, type Policy, type PolicyFlags, type PolicyName, type PolicyOperation, type PolicySource, type PolicyValues, type Setting} from './policy.ts';
 import type {PolicyEntry, PolicyTree, ReleasePolicies, Written} from './types.ts';
 
 export type PolicyRelease = {
@@ -28,12 +16,12 @@ export type PolicyRelease = {
 };
 
 /** Returns the first `releases` entry that matches, or null. */
-export const entryFor = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && matchesGlob(match.context, context)))
+const entryFor = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && matchesGlob(match.context, context)))
 	&& matchesGlob(match.namespace, namespace)
 	&& matchesGlob(match.name, name)) ?? null;
 
 /** One source of settings in the config file: the defaults, a named policy or a `releases` entry. */
-export type Layer = {readonly kind: 'config' | 'policy' | 'entry'; readonly name: string | null; readonly tree: PolicyTree};
+type Layer = {readonly kind: 'config' | 'policy' | 'entry'; readonly name: string | null; readonly tree: PolicyTree};
 
 /** Returns the layers in increasing order of precedence. Without an entry, only the defaults apply. */
 export const layersOf = (entry: PolicyEntry | null, {defaults, named}: Pick<ReleasePolicies, 'defaults' | 'named'>): readonly Layer[] => [

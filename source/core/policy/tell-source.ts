@@ -4,7 +4,7 @@ import type {PolicySource} from './policy.ts';
 const baseName = (file: string): string => file.split(/[\/\\]/v).at(-1) ?? file;
 
 /** Returns a short location such as `config.yaml:12`. */
-export const placeIn = (file: string, line: number): string => `${baseName(file)}:${line}`;
+const placeIn = (file: string, line: number): string => `${baseName(file)}:${line}`;
 
 /**
  * Examples: `config.yaml:12 release.timeout`, `policy careful, config.yaml:20`, `entry 2, config.yaml:31`, `flag

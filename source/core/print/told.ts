@@ -13,7 +13,7 @@ export type ToldLine = {readonly text: string; readonly role: ToldRole; readonly
 export const told = (text: string, role: ToldRole = 'plain', change = false): ToldLine => ({text, role, change});
 
 /** A redacted value on the old (`-`) or new (`+`) side of a diff. */
-export type ToldSide = {readonly name: string; readonly value: JsonValue; readonly mark: '-' | '+'; readonly first: boolean};
+type ToldSide = {readonly name: string; readonly value: JsonValue; readonly mark: '-' | '+'; readonly first: boolean};
 
 const roles = {'-': 'before', '+': 'after'} as const;
 

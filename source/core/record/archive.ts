@@ -2,7 +2,7 @@
 import {Buffer} from 'node:buffer';
 import {Unzip, UnzipInflate} from 'fflate';
 
-export type ArchiveEntry = {readonly name: string; readonly bytes: Uint8Array};
+type ArchiveEntry = {readonly name: string; readonly bytes: Uint8Array};
 
 /** `entries` are the files that were read before `error`, if there is one. */
 export type Archive = {readonly entries: readonly ArchiveEntry[]; readonly error: 'damaged' | 'too-big' | null};

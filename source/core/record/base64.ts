@@ -6,9 +6,9 @@
 import {Buffer} from 'node:buffer';
 
 /** `character` means an invalid byte and `end` means truncated input. The offset matches the one Go reports. */
-export type Base64Fault = {readonly reason: 'character' | 'end'; readonly offset: number};
+type Base64Fault = {readonly reason: 'character' | 'end'; readonly offset: number};
 
-export type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Fault};
+type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Fault};
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const invalid = 0xFF;

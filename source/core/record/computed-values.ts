@@ -1,6 +1,6 @@
 import {defineKey} from './define-key.ts';
-import type {JsonValue, Release} from './types.ts';
 import {isMapping, type Mapping} from './json-kinds.ts';
+import type {JsonValue, Release} from './types.ts';
 
 /** Values are merged in a `Map` so that keys such as `__proto__` have no special meaning. */
 type OpenTable = Map<string, JsonValue>;

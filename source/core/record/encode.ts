@@ -4,7 +4,7 @@ import {gzipSync} from 'fflate';
 /** The API server's size limit for a Secret or ConfigMap, applied to base64(gzip) (verified on Kubernetes 1.37.2). */
 export const payloadLimit = 1_048_576;
 
-export type Encoded =
+type Encoded =
 	| {readonly ok: true; /** Base64-encoded gzip, as stored in a ConfigMap. A Secret adds a second base64 layer. */ readonly payload: string}
 	| {readonly ok: false; /** The size of the oversized payload. */ readonly bytes: number};
 

@@ -81,7 +81,7 @@ const wordsByCode: Readonly<Record<FaultCode, Words>> = {
 
 export const faultCodes = Object.keys(wordsByCode) as readonly FaultCode[];
 
-export type FaultDetails = {
+type FaultDetails = {
 	readonly offset?: number | null;
 	/** Appended to the default message after a colon. */
 	readonly detail?: string;

@@ -1,4 +1,3 @@
-
 const pattern = /^(?<year>\d{4})-(?<month>\d{2})-(?<day>\d{2})T(?<hour>\d{1,2}):(?<minute>\d{2}):(?<second>\d{2})(?:[,.]\d+)?(?:Z|[+\-](?<zoneHour>\d{2}):(?<zoneMinute>\d{2}))$/v;
 
 const daysIn = (year: number, month: number): number => {

@@ -9,14 +9,14 @@ import {crc32, inflateRawSync, type InflateRaw} from 'node:zlib';
 import {hasGzipMagic, readGzipHeader} from './gzip-header.ts';
 import type {FaultCode} from './types.ts';
 
-export type GunzipFault = {
+type GunzipFault = {
 	readonly code: Extract<FaultCode, 'bad-gzip-header' | 'bad-deflate' | 'truncated-gzip' | 'bad-checksum' | 'bad-length' | 'trailing-bytes' | 'too-big'>;
 	/** Null inside deflate data, where zlib reports no position. */
 	readonly offset: number | null;
 	readonly detail: string | null;
 };
 
-export type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: GunzipFault};
+type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: GunzipFault};
 
 type Member = {readonly bytes: Uint8Array; readonly end: number};
 

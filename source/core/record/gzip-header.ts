@@ -1,9 +1,9 @@
 /* eslint-disable no-bitwise -- flags and little-endian numbers */
 import {crc32} from 'node:zlib';
 
-export type GzipHeaderFault = {readonly reason: 'header' | 'end'; readonly offset: number; readonly detail: string};
+type GzipHeaderFault = {readonly reason: 'header' | 'end'; readonly offset: number; readonly detail: string};
 
-export type GzipHeaderResult = {readonly ok: true; readonly end: number} | {readonly ok: false; readonly fault: GzipHeaderFault};
+type GzipHeaderResult = {readonly ok: true; readonly end: number} | {readonly ok: false; readonly fault: GzipHeaderFault};
 
 const fixedSize = 10;
 /** Go rejects a file name or comment that is not null-terminated within this many bytes. */

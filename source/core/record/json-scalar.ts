@@ -153,4 +153,3 @@ export const skipScalar = (cursor: JsonCursor): boolean => {
 	const letters = words.get(byte);
 	return letters === undefined ? refuse(cursor) : skipWord(cursor, letters);
 };
-

@@ -1,6 +1,6 @@
 /** The one reader behind `decode` and `--from`: finds the release records and other objects in the bytes of a file. */
-import {countLines} from '../object/split-documents.ts';
 import {readSections, type ObjectsFault, type OtherObject} from '../object/read-objects.ts';
+import {countLines} from '../object/split-documents.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
 import {fail, type Problem} from '../problem/problem.ts';
 import {bytes as formatBytes} from '../text/numbers.ts';
@@ -24,7 +24,7 @@ const maxListedFiles = 20;
 export type InputLimits = DecodeLimits & {readonly maxInputBytes?: number};
 
 /** `text` and `binary` contain neither objects nor payloads. */
-export type InputKind = 'empty' | 'objects' | 'payload' | 'text' | 'binary';
+type InputKind = 'empty' | 'objects' | 'payload' | 'text' | 'binary';
 
 export type ParsedInput = {
 	readonly kind: InputKind;

@@ -1,4 +1,4 @@
-import {kindAt, isNumberFor, isStringFor, shapesOf, skipPlainBase64, type JsonKind} from './field-check.ts';
+import {isNumberFor, isStringFor, kindAt, shapesOf, skipPlainBase64, type JsonKind} from './field-check.ts';
 import {createJsonCursor, jsonBytes, refuse, skipSpace, type JsonCursor, type JsonFault} from './json-cursor.ts';
 import {eachElement, eachMember, skipValue, type Span} from './json-value.ts';
 import {foldKey, releaseShape, type Shape} from './release-shape.ts';

@@ -1,10 +1,9 @@
 import {Buffer} from 'node:buffer';
-import type {Span} from './json-value.ts';
+import {isMapping, type Mapping} from './json-kinds.ts';
+import {parseSpan, type Span} from './json-value.ts';
 import {cutBelow, deepestShown} from './nesting.ts';
-import {parseSpan} from './json-value.ts';
 import {readRelease, type ReleaseReading} from './read-release.ts';
 import type {Hook, JsonValue, Release} from './types.ts';
-import {isMapping, type Mapping} from './json-kinds.ts';
 
 const stringOr = <T>(value: JsonValue | undefined, otherwise: T): string | T => typeof value === 'string' && value !== '' ? value : otherwise;
 

@@ -15,7 +15,7 @@ export type Shape =
 	| {readonly kind: 'struct'; readonly fields: ReadonlyMap<string, Field>; readonly throughMap: boolean};
 
 /** `name` is the JSON key that Helm writes. `since` is the first Helm major version that defines the field. */
-export type Field = {readonly name: string; readonly shape: Shape; readonly since: 3 | 4};
+type Field = {readonly name: string; readonly shape: Shape; readonly since: 3 | 4};
 
 const scalar = (kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'): Shape => ({kind});
 const any = scalar('any');

@@ -5,7 +5,7 @@ import {rewriteJson, type JsonChange} from './rewrite-json.ts';
 
 export type RecordChanges = {readonly body: readonly JsonChange[]; readonly labels: Readonly<Record<string, string>>};
 
-export type RewrittenRecord =
+type RewrittenRecord =
 	/** The payload as the API returns it, and the complete set of labels. */
 	| {readonly ok: true; readonly payload: string; readonly labels: Readonly<Record<string, string>>}
 	/** The size of a payload that exceeds the API server's limit. */

@@ -2,7 +2,7 @@
  * Memoizes recent results of a pure string function. The UI redraws the same lines, and revisions share most of their
  * documents.
  */
-export type Cache = {
+type Cache = {
 	readonly get: (text: string, make: (text: string) => string) => string;
 	readonly clear: () => void;
 };

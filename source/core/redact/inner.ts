@@ -1,11 +1,11 @@
 import type {JsonValue} from '../record/types.ts';
 import {documentsOf} from './documents.ts';
 import {findSecretData, findSecrets, findSure, type Knowledge} from './find-spans.ts';
-import {treeOfJson, replaceInJson} from './json-tree.ts';
-import {root, type Place} from './place.ts';
-import {redactYaml, type Change, type Look} from './redact-yaml.ts';
+import {replaceInJson, treeOfJson} from './json-tree.ts';
 import {needsLook} from './needs-look.ts';
+import {root, type Place} from './place.ts';
 import {looksRandom} from './random.ts';
+import {redactYaml, type Change, type Look} from './redact-yaml.ts';
 import {coverSpans} from './spans.ts';
 import type {Leaf} from './tree.ts';
 import {judge} from './verdict.ts';
@@ -15,7 +15,7 @@ import {leaves} from './walk.ts';
  * Structured and plain-text redaction call each other, because a manifest can embed config files that in turn embed
  * JSON.
  */
-export type Inner = {
+type Inner = {
 	/** Redacts any text, parsing it if it looks like YAML or JSON. Preserves the line count. */
 	readonly text: (text: string) => string;
 	readonly yaml: (text: string) => string;

@@ -1,11 +1,11 @@
 /* eslint-disable unicorn/prefer-code-point -- texts are compared by UTF-16 units, as positions in them count */
 import {withoutPadding} from './base64.ts';
 import {formsOf} from './forms.ts';
-import {isPlainVocabulary} from './vocabulary.ts';
 import type {Span} from './spans.ts';
+import {isPlainVocabulary} from './vocabulary.ts';
 
 /** Shorter secrets are masked only in the field that defines them, not wherever they occur. */
-export const shortest = 8;
+const shortest = 8;
 
 /** A prefix of this length counts as a match, so that truncated secrets are found too. */
 const enough = 64;

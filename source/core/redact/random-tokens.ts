@@ -1,7 +1,7 @@
 import {looksRandom} from './random.ts';
 import {wordsOf} from './secret-names.ts';
-import {wordList} from './word-list.ts';
 import type {Span} from './spans.ts';
+import {wordList} from './word-list.ts';
 
 const run = /[\w+\-\/]{20,}={0,2}/gv;
 

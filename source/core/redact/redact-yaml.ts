@@ -1,4 +1,4 @@
-import {type Place, root} from './place.ts';
+import {root, type Place} from './place.ts';
 import {coverOf} from './spans.ts';
 import type {Leaf} from './tree.ts';
 import {leaves} from './walk.ts';

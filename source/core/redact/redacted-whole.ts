@@ -6,7 +6,7 @@ import type {Redactor} from './redactor.ts';
 export type Place = ReadonlyArray<string | number>;
 
 /** Returns the redacted value at a path, or null if there is none. `raw` is the unredacted value. */
-export type RedactedParts = (place: Place | null, raw: JsonValue) => JsonValue;
+type RedactedParts = (place: Place | null, raw: JsonValue) => JsonValue;
 
 const step = (value: JsonValue | undefined, key: string | number): JsonValue | undefined => {
 	if (typeof key === 'number') {

@@ -168,7 +168,7 @@ function spansOfDocument(lines: readonly Line[]): Span[] {
 	return spans;
 }
 
-export const mentionsSecret = (text: string): boolean => /^[\t \-]*["']?kind["']?:[\t ]*["']?Secret\b/mv.test(text);
+const mentionsSecret = (text: string): boolean => /^[\t \-]*["']?kind["']?:[\t ]*["']?Secret\b/mv.test(text);
 
 /**
  * Finds Secret data in YAML that may not parse, such as a malformed manifest or one embedded in other text.

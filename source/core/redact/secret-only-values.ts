@@ -9,7 +9,7 @@ import {isPortField} from './verdict.ts';
 import {leaves} from './walk.ts';
 import {readYaml} from './yaml-tree.ts';
 
-export type SecretOnlyValue = {
+type SecretOnlyValue = {
 	readonly path: readonly string[];
 	readonly text: string;
 	/** False for words, short numbers and host names, which logs and events also contain for unrelated reasons. */

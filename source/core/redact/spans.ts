@@ -6,7 +6,7 @@ export type Span = {
 };
 
 /** Sorts spans and merges those that overlap. */
-export const mergeSpans = (text: string, spans: readonly Span[]): Span[] => {
+const mergeSpans = (text: string, spans: readonly Span[]): Span[] => {
 	if (spans.length < 2) {
 		return [...spans];
 	}

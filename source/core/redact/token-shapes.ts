@@ -1,4 +1,4 @@
-import {textOfBase64, isReadable} from './base64.ts';
+import {isReadable, textOfBase64} from './base64.ts';
 import type {Span} from './spans.ts';
 
 /** A recognizable token format. `hints` are substrings checked first, so that most text skips the pattern. */

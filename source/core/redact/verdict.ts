@@ -14,7 +14,7 @@ import {wordList} from './word-list.ts';
  * - `text`: scan it like any other text.
  * - `hide`: mask all of it. `secret` is the decoded value.
  */
-export type Verdict =
+type Verdict =
 	| {readonly act: 'keep' | 'sure' | 'text'}
 	| {readonly act: 'hide'; readonly secret: string; readonly why: 'data' | 'name'};
 

@@ -9,7 +9,7 @@ export type Scalar = {
 };
 
 /** `scalars` is indexed by `ScalarNode.id`. `isBroken` means that the text has a syntax error. */
-export type ReadYaml = {
+type ReadYaml = {
 	readonly documents: readonly Tree[];
 	readonly scalars: readonly Scalar[];
 	readonly comments: readonly Scalar[];

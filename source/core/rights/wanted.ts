@@ -4,10 +4,10 @@ import type {Driver} from '../object/stored-object.ts';
 import type {Right} from './types.ts';
 
 /** A permission that has not been checked yet. */
-export type WantedRight = Omit<Right, 'allowed'>;
+type WantedRight = Omit<Right, 'allowed'>;
 
 /** A kind from the manifest, with the plural resource name that RBAC uses. */
-export type StoredResource = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean};
+type StoredResource = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean};
 
 /** Keeps the permission report readable for charts with many kinds. */
 const mostKinds = 20;

@@ -1,12 +1,12 @@
-import {sameValue} from '../record/same-value.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Step} from './base.ts';
 import {changesBetween} from './dropped-objects.ts';
 import {sameConfig} from './same-config.ts';
 
 /** The only thing that an upgrade changed, or null if it changed several things or nothing. */
-export type Alone = 'image' | 'values' | 'chart' | null;
+type Alone = 'image' | 'values' | 'chart' | null;
 
 const withoutImages = (value: JsonValue): JsonValue => {
 	if (Array.isArray(value)) {

@@ -19,7 +19,7 @@ export const readOf = (revision: Revision | null | undefined): Read | null => {
 export const isRollback = (revision: Revision): boolean => rollbackTarget(revision) !== null || describeText(revision.description).kind === 'rollback-failed';
 
 /** Finds the most recent successful, decoded revision before the latest one that matches `predicate`. */
-export const newestCompleted = (history: History, fits: (read: Read) => boolean = () => true): Read | null => readByHelm(history).slice(1)
+const newestCompleted = (history: History, fits: (read: Read) => boolean = () => true): Read | null => readByHelm(history).slice(1)
 	.filter(({completed}) => completed === true)
 	.map(revision => readOf(revision))
 	.find(read => read !== null && fits(read)) ?? null;

@@ -1,19 +1,12 @@
-import {lastRevision} from '../ledger/believed.ts';
 import {podsRefused} from '../health/words.ts';
+import {lastRevision} from '../ledger/believed.ts';
 import {counted} from '../text/plural.ts';
 import {blockOf} from './cluster-refusals.ts';
 import {described, inRecord, seenAt} from './evidence.ts';
+import {leavingOwned, leftEvidence} from './leaving-objects.ts';
 import {notReady, objectName, whyNotReady} from './live-evidence.ts';
 import {upgradeOption, waitOption} from './options.ts';
-import {
-	fullQuotasOf,
-	leavingNamespace,
-	namespaceEvidence,
-	quotaEvidence,
-	silentWebhooksOf,
-	webhookEvidence,
-} from './surroundings-evidence.ts';
-import {leavingOwned, leftEvidence} from './leaving-objects.ts';
+import {fullQuotasOf, leavingNamespace, namespaceEvidence, quotaEvidence, silentWebhooksOf, webhookEvidence} from './surroundings-evidence.ts';
 import type {Evidence, Facts, Finding} from './types.ts';
 
 const ofRecord = ({history}: Facts): readonly Evidence[] => {

@@ -1,9 +1,9 @@
-import {ago, span} from '../text/times.ts';
 import {millisecondsOf} from '../ledger/times.ts';
 import type {Revision} from '../ledger/types.ts';
 import {isYounger} from '../lock/find-runners.ts';
 import {ownRunInWords} from '../lock/own-run.ts';
 import {movementInWords, quietInWords, runnerInWords} from '../lock/words.ts';
+import {ago, span} from '../text/times.ts';
 import {notSeen, seenAt} from './evidence.ts';
 import {workOf} from './lock-facts.ts';
 import type {Evidence, Facts} from './types.ts';

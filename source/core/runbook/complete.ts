@@ -9,7 +9,7 @@ import type {Facts, Option} from './types.ts';
  * Whether a pending revision can be marked deployed. `against` means that evidence rules it out, and `unproven` that it
  * could not be checked.
  */
-export type Completion = {readonly may: 'yes'} | {readonly may: 'unproven' | 'against'; readonly why: string};
+type Completion = {readonly may: 'yes'} | {readonly may: 'unproven' | 'against'; readonly why: string};
 
 /**
  * Checks that a pending revision is fully applied and ready, its post hooks finished, and its APIs are still served.

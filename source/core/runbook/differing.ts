@@ -1,5 +1,5 @@
-import {sameValue} from '../record/same-value.ts';
 import {isMapping} from '../record/json-kinds.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
 
 const most = 12;

@@ -1,6 +1,6 @@
+import {compareManifests, type ManifestChanges} from '../manifest/compare-manifests.ts';
 import {manifestObjects, type ManifestObject} from '../manifest/objects.ts';
 import {splitManifest} from '../manifest/split.ts';
-import {compareManifests, type ManifestChanges} from '../manifest/compare-manifests.ts';
 import type {Release} from '../record/types.ts';
 
 // Several rules parse the same manifests, and a decoded release is immutable.

@@ -1,4 +1,4 @@
-import {finalizer} from '../plan/repair/finalizer/finalizer.ts';
+import {finalizerOffers} from '../plan/repair/finalizer/finalizer.ts';
 import {repairOption} from './options.ts';
 import type {Facts, Option} from './types.ts';
 
@@ -6,7 +6,7 @@ import type {Facts, Option} from './types.ts';
 const most = 3;
 
 /** Offers to remove finalizers. This is never recommended, because their controllers may still be running. */
-export const finalizerOptions = (facts: Facts): readonly Option[] => finalizer.offers(facts).slice(0, most).map(({title, effect, more, risk}) => repairOption(facts, {
+export const finalizerOptions = (facts: Facts): readonly Option[] => finalizerOffers(facts).slice(0, most).map(({title, effect, more, risk}) => repairOption(facts, {
 	fix: 'finalizer',
 	more,
 	title,

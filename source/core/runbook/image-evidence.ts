@@ -4,7 +4,7 @@ import {joinAnd, listNumbers} from '../ledger/words.ts';
 const most = 3;
 
 /** A container's image in the live workload spec and in each revision. */
-export type ImageRow = {
+type ImageRow = {
 	readonly address: string;
 	readonly container: string;
 	readonly live: string | null;

@@ -1,12 +1,12 @@
 import type {Leaving, OwnedObject} from '../ownership/types.ts';
-import {leavingWords} from './surroundings-evidence.ts';
 import {seenAt} from './evidence.ts';
+import {leavingWords} from './surroundings-evidence.ts';
 import type {Evidence, Facts} from './types.ts';
 
 const most = 4;
 
 /** A resource that is being deleted, found through the manifest or its Helm ownership metadata. */
-export type LeavingObject = Pick<OwnedObject, 'address' | 'kind' | 'name'> & {readonly leaving: Leaving};
+type LeavingObject = Pick<OwnedObject, 'address' | 'kind' | 'name'> & {readonly leaving: Leaving};
 
 /** Returns the release's terminating resources. Empty if live resources were not read. */
 export const leavingOwned = ({ownership, remains}: Pick<Facts, 'ownership' | 'remains'>): readonly LeavingObject[] => [

@@ -1,9 +1,9 @@
 import type {MatchScore} from '../drift/match-score.ts';
 import {millisecondsOf} from '../ledger/times.ts';
 import type {Revision} from '../ledger/types.ts';
+import {seenAt} from './evidence.ts';
 import {imageEvidence} from './image-evidence.ts';
 import {operationOf, postHooksOf} from './live-hooks.ts';
-import {seenAt} from './evidence.ts';
 import type {Evidence, Facts, LiveHealth} from './types.ts';
 
 type HealthOf = LiveHealth['objects'][number];

@@ -1,7 +1,7 @@
-import {filledTextAt, isApiObject, objectAt} from '../object/api-value.ts';
 import {conditionWith, statusOf} from '../health/read.ts';
 import {millisecondsOf} from '../ledger/times.ts';
 import type {History, Revision} from '../ledger/types.ts';
+import {filledTextAt, isApiObject, objectAt} from '../object/api-value.ts';
 import type {Hook, JsonValue} from '../record/types.ts';
 import {startedHooks} from './hooks.ts';
 import type {LiveHook} from './types.ts';
@@ -37,7 +37,7 @@ export const liveOutcome = (live: JsonValue): LiveHook['outcome'] => {
 export const createdOf = (live: JsonValue): number | null => isApiObject(live) ? millisecondsOf(filledTextAt(objectAt(live, 'metadata'), 'creationTimestamp')) : null;
 
 /** The status of a pending operation's post hooks, worst first. `open` means that one has not finished successfully. */
-export type PostHooks = 'open' | 'unknown' | 'done' | 'none';
+type PostHooks = 'open' | 'unknown' | 'done' | 'none';
 
 /** Returns the operation as hook events name it: `upgrade` for `pending-upgrade`. */
 export const operationOf = ({status}: Pick<Revision, 'status'>): string => (status ?? '').replace(/^pending-/v, '');

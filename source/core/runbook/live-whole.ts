@@ -1,7 +1,7 @@
+import type {MatchScore} from '../drift/match-score.ts';
 import {lastRevision} from '../ledger/believed.ts';
 import type {LiveWhole} from '../ledger/lock-input.ts';
 import type {History} from '../ledger/types.ts';
-import type {MatchScore} from '../drift/match-score.ts';
 import {notAsked} from '../problem/known.ts';
 import {goneApis} from './gone-apis.ts';
 import {operationOf, postHooksOf} from './live-hooks.ts';

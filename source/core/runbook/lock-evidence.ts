@@ -1,3 +1,4 @@
+import type {Confidence} from '../explain/confidence.ts';
 import {deployedRevision} from '../ledger/believed.ts';
 import {supersededByPending} from '../ledger/superseded-by-pending.ts';
 import type {Lock, Revision} from '../ledger/types.ts';
@@ -6,7 +7,7 @@ import {deployedNow, inRecord, seenAt, statusFor, writtenBy} from './evidence.ts
 import {hookNames, startedHooks} from './hooks.ts';
 import {hookEvidence, liveEvidence} from './live-evidence.ts';
 import {signsOf} from './lock-facts.ts';
-import type {Confidence, Evidence, Facts} from './types.ts';
+import type {Evidence, Facts} from './types.ts';
 
 /**
  * A stale lock is `certain` if the user passed `--client-dead` or the client's pod has terminated. Age and inactivity

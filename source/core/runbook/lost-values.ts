@@ -1,7 +1,7 @@
-import {sameValue} from '../record/same-value.ts';
-import {isMapping} from '../record/json-kinds.ts';
 import {valueAt} from '../drift/fields/steps.ts';
 import {computedValues} from '../record/computed-values.ts';
+import {isMapping} from '../record/json-kinds.ts';
+import {sameValue} from '../record/same-value.ts';
 import type {JsonValue, Release} from '../record/types.ts';
 
 /** A user-supplied value that a later revision no longer sets. It may be secret. */

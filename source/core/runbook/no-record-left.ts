@@ -1,17 +1,17 @@
 import {joinAnd} from '../ledger/words.ts';
 import type {MarkedObject} from '../ownership/types.ts';
 import {elsewhereEvidence} from './elsewhere.ts';
+import {seenAt} from './evidence.ts';
 import {finalizerOptions} from './finalizer-options.ts';
 import {finalizersOf, holderAtWork, leavingOwned, leftEvidence} from './leaving-objects.ts';
 import {upgradeOption, waitOption} from './options.ts';
 import {objectsInWords} from './taken.ts';
-import {seenAt} from './evidence.ts';
 import type {Evidence, Facts, Finding} from './types.ts';
 
 const most = 8;
 
 /** Returns the live resources of a release that has no records. Empty if records exist or the cluster was not read. */
-export const remainsOf = ({history, remains}: Facts): readonly MarkedObject[] => history.revisions.length === 0 && remains.known ? remains.value : [];
+const remainsOf = ({history, remains}: Facts): readonly MarkedObject[] => history.revisions.length === 0 && remains.known ? remains.value : [];
 
 const listed = (objects: readonly MarkedObject[], release: string): readonly Evidence[] => [
 	...objects.slice(0, most).map(({address, kind, name, keep}): Evidence => seenAt(`${kind}/${name} exists with ownership metadata for ${release}${keep ? ' and resource-policy: keep' : ''}`, address)),

@@ -1,6 +1,6 @@
 import {lastRevision} from '../ledger/believed.ts';
-import {deployedNow, firstLine, notSeen, seenAt} from './evidence.ts';
 import {elsewhereEvidence, elsewhereOf, placesInWords} from './elsewhere.ts';
+import {deployedNow, firstLine, notSeen, seenAt} from './evidence.ts';
 import {lineOf, logFault} from './log-faults.ts';
 import {upgradeOption} from './options.ts';
 import type {Facts, Finding} from './types.ts';

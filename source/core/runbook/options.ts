@@ -1,22 +1,9 @@
-import {lastRevision} from '../ledger/believed.ts';
-import {
-	adoptCommand,
-	hasControl,
-	quoteCommand,
-	recoverCommand,
-	repairCommand,
-	rollbackCommand,
-	takeAwayCommand,
-	unlockCommand,
-	whyNoCommand,
-	whyNoOwnCommand,
-	type CommandTarget,
-	type OwnCommand,
-} from '../command/command.ts';
+import {adoptCommand, hasControl, quoteCommand, recoverCommand, repairCommand, rollbackCommand, takeAwayCommand, unlockCommand, whyNoCommand, whyNoOwnCommand, type CommandTarget, type OwnCommand} from '../command/command.ts';
 import type {FixCode} from '../command/fix-codes.ts';
-import {policyValues} from '../policy/policy.ts';
-import type {Revision} from '../ledger/types.ts';
 import type {UnlockWay} from '../command/unlock-way.ts';
+import {lastRevision} from '../ledger/believed.ts';
+import type {Revision} from '../ledger/types.ts';
+import {policyValues} from '../policy/policy.ts';
 import {inTheWay, setAsideFirst} from './blocked.ts';
 import type {Facts, Option, Risk} from './types.ts';
 
@@ -177,7 +164,7 @@ export const setAsideOption = (facts: Facts, {record: {object}, revision}: Revis
 };
 
 /** `needs` describes any input that the user must provide first. */
-export type Repairing = {
+type Repairing = {
 	readonly fix: FixCode;
 	/** Additional flags, in `--name=value` form. */
 	readonly more?: readonly string[];

@@ -5,8 +5,8 @@ import {libraryManagers} from '../ledger/writers.ts';
 import {splitManifest} from '../manifest/split.ts';
 import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
 import {objectKeys, toolMarks, type Tool} from '../ownership/tool-marks.ts';
-import type {JsonValue} from '../record/types.ts';
 import type {Owner} from '../ownership/types.ts';
+import type {JsonValue} from '../record/types.ts';
 
 /** Label and annotation prefixes that appear on a release record only if the given tool added them. */
 const onRecords: ReadonlyArray<readonly [string, Tool]> = [

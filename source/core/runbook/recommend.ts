@@ -4,10 +4,11 @@ import {isElsewhere} from '../ledger/elsewhere.ts';
 import {isPending} from '../ledger/status.ts';
 import type {History, Revision} from '../ledger/types.ts';
 import {lastHelmWrite} from '../ledger/writers.ts';
-import {notAsked} from '../problem/known.ts';
+import type {StoredApis} from '../manifest/stored-apis.ts';
+import {notAsked, type Known} from '../problem/known.ts';
 import {goneApis} from './gone-apis.ts';
-import type {Facts, Recommendation} from './types.ts';
 import {rollbackTarget} from './rollback-target.ts';
+import type {Recommendation} from './types.ts';
 
 type Passed = Recommendation['passedOver'][number];
 
@@ -30,7 +31,7 @@ const howItEnded = ({status, description}: Revision): string => {
 	return said === null ? `it did not complete (${status ?? 'no status'})` : `${said}${status === 'superseded' || status === 'deployed' ? `, although its status is ${status}` : ''}`;
 };
 
-type Ground = Pick<Facts, 'apis'> & {readonly last: Revision};
+type Ground = {readonly apis: Known<StoredApis>} & {readonly last: Revision};
 
 /** Explains why Helm cannot build a manifest on this cluster. Returns null if it can, or if discovery did not run. */
 const unbuildable = ({revision}: Revision, ground: Ground): string | null => {
@@ -119,7 +120,7 @@ const byState = (ground: Ground, below: readonly Revision[]): Recommendation | n
  * An interrupted rollback keeps the target that the user chose. A revision with an unknown outcome is the last resort.
  * Every skipped revision is listed with a reason, such as a removed API.
  */
-export const recommendRevision = (history: History, apis: Facts['apis'] = notAsked): Recommendation => {
+export const recommendRevision = (history: History, apis: Known<StoredApis> = notAsked): Recommendation => {
 	const [last, ...below] = readByHelm(history);
 	if (last === undefined) {
 		return {revision: null, why: 'Helm finds no readable record of this release', passedOver: []};
@@ -150,7 +151,7 @@ export const recommendRevision = (history: History, apis: Facts['apis'] = notAsk
  * Like `recommendRevision`, but returns no target if the latest manifest uses a removed API. Helm 3 and 4 build that
  * manifest for every rollback.
  */
-export const recommendTarget = ({history, apis}: Pick<Facts, 'history' | 'apis'>): Recommendation => {
+export const recommendTarget = ({history, apis}: {readonly history: History; readonly apis: Known<StoredApis>}): Recommendation => {
 	const [last] = readByHelm(history);
 	const why = last === undefined ? null : unbuildable(last, {apis, last});
 	return last === undefined || why === null

@@ -1,7 +1,8 @@
-import type {RuleId} from '../explain/rule-id.ts';
+import type {Confidence} from '../explain/confidence.ts';
 import {explainLog} from '../explain/explain-log.ts';
+import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
-import {lastRevision, deployedRevision} from '../ledger/believed.ts';
+import {deployedRevision, lastRevision} from '../ledger/believed.ts';
 import type {Revision} from '../ledger/types.ts';
 import {isRollback} from './base.ts';
 import {deployedNow, described, firstLine, inRecord, notSeen, seenAt, writtenBy} from './evidence.ts';
@@ -10,14 +11,7 @@ import {leavesRecord, lineOf, logFaults} from './log-faults.ts';
 import {rollbackOption, upgradeOption} from './options.ts';
 import {recommendRevision} from './recommend.ts';
 import {rollbackTarget} from './rollback-target.ts';
-import type {
-	Confidence,
-	Evidence,
-	Facts,
-	Finding,
-	Option,
-	OptionId,
-} from './types.ts';
+import type {Evidence, Facts, Finding, Option, OptionId} from './types.ts';
 
 /**
  * Why an operation failed, according to the latest record, or to a log if the failure left no record. `said` is the

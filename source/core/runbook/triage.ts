@@ -1,12 +1,12 @@
-import {revisionByNumber} from '../ledger/believed.ts';
 import {isIgnoredWhole} from '../drift/ignore/ignore-fold.ts';
+import {revisionByNumber} from '../ledger/believed.ts';
 import {firstDifference} from '../ledger/compare.ts';
 import {guardElsewhere, guardOwners} from './guards.ts';
 import {joinLog} from './log-join.ts';
 import {circumstances, companions, leading, severities, symptoms} from './precedence.ts';
 import {recommendTarget} from './recommend.ts';
-import {guardTaken} from './taken.ts';
 import {rows} from './rows.ts';
+import {guardTaken} from './taken.ts';
 import type {Facts, Finding, Triage} from './types.ts';
 import {unknownOf} from './unknown.ts';
 import {shapeUpgrades} from './upgrade-policy.ts';

@@ -9,7 +9,7 @@ import type {Facts} from './types.ts';
 /** Writes by two programs within this window count as competing. */
 const together = 15 * 60 * 1000;
 
-export type Pair = {readonly first: string; readonly second: string; readonly seconds: number; readonly revision: Revision};
+type Pair = {readonly first: string; readonly second: string; readonly seconds: number; readonly revision: Revision};
 
 /**
  * Finds two different programs that wrote the latest two records within `competingWriteWindowMs`.

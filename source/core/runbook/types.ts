@@ -1,27 +1,20 @@
-import type {RuleId} from '../explain/rule-id.ts';
-import type {Owner, MarkedObject, OwnedObject} from '../ownership/types.ts';
-import type {Driver} from '../object/stored-object.ts';
-import type {
-	History,
-	Lock,
-	LockVerdict,
-	ReleaseReference,
-} from '../ledger/types.ts';
 import type {MatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
+import type {Confidence} from '../explain/confidence.ts';
+import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
 import type {Health} from '../health/types.ts';
+import type {HelmFound} from '../helm/found.ts';
+import type {History, Lock, LockVerdict, ReleaseReference} from '../ledger/types.ts';
 import type {OwnRun} from '../lock/own-run.ts';
 import type {Runners, Samples} from '../lock/types.ts';
-import type {Known} from '../problem/known.ts';
-import type {Policy, PolicyOperation} from '../policy/policy.ts';
-import type {HelmFound} from '../helm/found.ts';
-import type {Right} from '../rights/types.ts';
 import type {StoredApis} from '../manifest/stored-apis.ts';
+import type {Driver} from '../object/stored-object.ts';
+import type {MarkedObject, OwnedObject, Owner} from '../ownership/types.ts';
+import type {Policy, PolicyOperation} from '../policy/policy.ts';
+import type {Known} from '../problem/known.ts';
+import type {Right} from '../rights/types.ts';
 import type {Surroundings} from '../surroundings/types.ts';
-import type {Confidence} from '../explain/confidence.ts';
-
-export type {Confidence} from '../explain/confidence.ts';
 
 export type Severity = 'critical' | 'warning' | 'info';
 export type Risk = 'low' | 'medium' | 'high';
@@ -65,7 +58,7 @@ export type LiveHook = {
  * Live resources compared with the latest revision. If that is pending or failed, `scores` continues with the deployed
  * and the last successful revision.
  */
-export type LiveDrift = {readonly report: DriftReport; readonly scores: readonly MatchScore[]};
+type LiveDrift = {readonly report: DriftReport; readonly scores: readonly MatchScore[]};
 
 /** The health of the latest revision's resources and hooks. */
 export type LiveHealth = {
@@ -145,7 +138,7 @@ export type Finding = {
 };
 
 /** A rule's page in the runbook. */
-export type RowWords = {
+type RowWords = {
 	readonly meaning: string;
 	readonly impact: string;
 	readonly evidence: string;

@@ -1,6 +1,6 @@
+import {revisionByNumber} from '../ledger/believed.ts';
 import type {Revision} from '../ledger/types.ts';
 import {joinAnd} from '../ledger/words.ts';
-import {revisionByNumber} from '../ledger/believed.ts';
 import {asksToBeKept} from '../object/resource-policy.ts';
 import {readOf} from './base.ts';
 import {changesBetween} from './dropped-objects.ts';
@@ -12,7 +12,7 @@ import {preciousKinds} from './precious.ts';
 import type {Facts, Risk} from './types.ts';
 
 /** The risk of rolling back a locked release, with the most important warning. */
-export type Caution = {readonly risk: Risk; readonly warning: string | null};
+type Caution = {readonly risk: Risk; readonly warning: string | null};
 
 const ofHooks = (facts: Facts, pending: Revision): string | null => {
 	if (readOf(pending) === null) {

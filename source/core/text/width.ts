@@ -9,7 +9,7 @@ const narrow = /^[\u{20}-\u{7E}·…›←↑→↓⋮⏎─│┌┐└┘├�
 const space = words(' ');
 const ellipsis = words('…');
 
-export const isNarrow = (text: string): boolean => narrow.test(text);
+const isNarrow = (text: string): boolean => narrow.test(text);
 
 /** Measures one line in terminal columns. Wide characters count as two and combining marks as zero. */
 export const widthOf = (text: string): number => isNarrow(text) ? text.length : stringWidth(text);

@@ -1,21 +1,8 @@
-import {
-	joinShown,
-	repeatShown,
-	sliceShown,
-	type Shown,
-	words,
-} from '../../core/text/shown.ts';
+import {joinShown, repeatShown, sliceShown, words, type Shown} from '../../core/text/shown.ts';
 import {tailOf, widthOf} from '../../core/text/width.ts';
 import type {Glyphs} from '../theme/glyphs.ts';
 import type {Tone} from '../theme/tones.ts';
-import {
-	gap,
-	type LineSpec,
-	type Piece,
-	piece,
-	piecesWidth,
-	spread,
-} from './piece.ts';
+import {gap, piece, piecesWidth, spread, type LineSpec, type Piece} from './piece.ts';
 
 export type HeaderModel = {
 	readonly crumbs: readonly Shown[];

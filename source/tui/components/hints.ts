@@ -1,14 +1,8 @@
-import {type Shown, words} from '../../core/text/shown.ts';
-import {
-	gap,
-	type LineSpec,
-	type Piece,
-	piece,
-	piecesWidth,
-} from './piece.ts';
+import {words, type Shown} from '../../core/text/shown.ts';
+import {gap, piece, piecesWidth, type LineSpec, type Piece} from './piece.ts';
 
 /** A key and its short label in the hint bar. */
-export type HintModel = {readonly key: Shown; readonly words: Shown};
+type HintModel = {readonly key: Shown; readonly words: Shown};
 
 const hintPieces = ({key, words: label}: HintModel): Piece[] => [piece(key, 'accent'), piece(words(' ')), piece(label, 'quiet')];
 

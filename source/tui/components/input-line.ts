@@ -1,15 +1,10 @@
-import {type Shown, words} from '../../core/text/shown.ts';
+import {words, type Shown} from '../../core/text/shown.ts';
 import {tailOf, widthOf} from '../../core/text/width.ts';
 import type {Glyphs} from '../theme/glyphs.ts';
-import {
-	gap,
-	type LineSpec,
-	piece,
-	spread,
-} from './piece.ts';
+import {gap, piece, spread, type LineSpec} from './piece.ts';
 
 /** A text input. `before` and `after` are the text on either side of the caret. */
-export type InputModel = {readonly prompt: Shown; readonly before: Shown; readonly after: Shown; readonly aside: Shown | null};
+type InputModel = {readonly prompt: Shown; readonly before: Shown; readonly after: Shown; readonly aside: Shown | null};
 
 export const inputLine = ({prompt, before, after, aside}: InputModel, columns: number, {caret}: Glyphs): LineSpec => {
 	const right = aside === null ? [] : [piece(aside, 'quiet'), gap(1)];

@@ -3,14 +3,7 @@ import {memo, type ReactElement} from 'react';
 import {joinShown} from '../../core/text/shown.ts';
 import {useGlyphs} from '../theme/context.ts';
 import {toneProps} from '../theme/tones.ts';
-import {
-	cutPieces,
-	gap,
-	type LineSpec,
-	mergePieces,
-	type Piece,
-	piecesWidth,
-} from './piece.ts';
+import {cutPieces, gap, mergePieces, piecesWidth, type LineSpec, type Piece} from './piece.ts';
 
 type Properties = {readonly spec: LineSpec; readonly columns: number};
 

@@ -1,16 +1,10 @@
-import {type Shown, words} from '../../core/text/shown.ts';
+import {words, type Shown} from '../../core/text/shown.ts';
 import {fit} from '../../core/text/width.ts';
 import type {Tone} from '../theme/tones.ts';
-import {
-	blankLine,
-	gap,
-	line,
-	type LineSpec,
-	piece,
-} from './piece.ts';
+import {blankLine, gap, line, piece, type LineSpec} from './piece.ts';
 
 /** The state diagram and the status transitions of each revision. */
-export type DrawingModel = {
+type DrawingModel = {
 	readonly drawing: ReadonlyArray<ReadonlyArray<{readonly text: Shown; readonly tone: Tone}>>;
 	readonly paths: ReadonlyArray<{readonly revision: Shown; readonly way: Shown; readonly note: Shown}>;
 };

@@ -1,7 +1,7 @@
 import type {Shown} from '../../core/text/shown.ts';
 import {wrap} from '../../core/text/wrap.ts';
 import type {Tone} from '../theme/tones.ts';
-import {gap, type LineSpec, piece} from './piece.ts';
+import {gap, piece, type LineSpec} from './piece.ts';
 
 /** Wraps and indents text. `hanging` is the indent of continuation lines. */
 export const paragraph = (text: Shown, columns: number, {indent = 1, hanging = indent, tone = 'plain'}: {readonly indent?: number; readonly hanging?: number; readonly tone?: Tone} = {}): LineSpec[] =>

@@ -1,9 +1,4 @@
-import {
-	joinShown,
-	repeatShown,
-	type Shown,
-	words,
-} from '../../core/text/shown.ts';
+import {joinShown, repeatShown, words, type Shown} from '../../core/text/shown.ts';
 import {cut, widthOf} from '../../core/text/width.ts';
 import type {Tone} from '../theme/tones.ts';
 

@@ -1,14 +1,8 @@
 import {shown} from '../../core/text/shown.ts';
-import {
-	blankLine,
-	gap,
-	line,
-	type LineSpec,
-	piece,
-} from './piece.ts';
+import {blankLine, gap, line, piece, type LineSpec} from './piece.ts';
 
 /** Only `middle` scrolls. `focus` is the index of the line to keep visible and defaults to the first selected line. */
-export type Pinned = {
+type Pinned = {
 	readonly top: readonly LineSpec[];
 	readonly middle: readonly LineSpec[];
 	readonly bottom: readonly LineSpec[];

@@ -1,4 +1,4 @@
-import {shown, type Shown, words} from '../../core/text/shown.ts';
+import {shown, words, type Shown} from '../../core/text/shown.ts';
 import {fit, headOf, widthOf} from '../../core/text/width.ts';
 
 const ellipsis = words('…');

@@ -1,21 +1,14 @@
-import {type Shown, words} from '../../core/text/shown.ts';
+import {words, type Shown} from '../../core/text/shown.ts';
 import {wrap} from '../../core/text/wrap.ts';
 import type {Glyphs} from '../theme/glyphs.ts';
 import type {Tone} from '../theme/tones.ts';
 import {cursorPieces} from './cursor.ts';
 import {paragraph} from './paragraph.ts';
-import {
-	blankLine,
-	gap,
-	line,
-	type LineSpec,
-	piece,
-	spread,
-} from './piece.ts';
+import {blankLine, gap, line, piece, spread, type LineSpec} from './piece.ts';
 import {pinnedLines} from './pinned.ts';
 
 /** The summary shared by single-release plans and group plans. */
-export type RehearsedText = {
+type RehearsedText = {
 	readonly glyph: keyof Glyphs['status'];
 	readonly tone: Tone;
 	readonly verdict: Shown;

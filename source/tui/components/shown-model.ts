@@ -1,7 +1,7 @@
 import type {Shown} from '../../core/text/shown.ts';
 
 /** Model properties that contain enum values rather than display text. They are not redacted. */
-export type RoleKey = 'kind' | 'tone' | 'tones' | 'glyph';
+type RoleKey = 'kind' | 'tone' | 'tones' | 'glyph';
 
 export const roleKeys: ReadonlySet<string> = new Set<RoleKey>(['kind', 'tone', 'tones', 'glyph']);
 

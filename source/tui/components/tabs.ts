@@ -1,13 +1,7 @@
-import {type Shown, words} from '../../core/text/shown.ts';
-import {
-	gap,
-	type LineSpec,
-	type Piece,
-	piece,
-	piecesWidth,
-} from './piece.ts';
+import {words, type Shown} from '../../core/text/shown.ts';
+import {gap, piece, piecesWidth, type LineSpec, type Piece} from './piece.ts';
 
-export type TabsModel = ReadonlyArray<{readonly digit: Shown; readonly label: Shown; readonly current: boolean}>;
+type TabsModel = ReadonlyArray<{readonly digit: Shown; readonly label: Shown; readonly current: boolean}>;
 
 const tabPieces = ({digit, label, current}: TabsModel[number], wide: boolean): Piece[] => [
 	piece(digit, current ? 'accent' : 'quiet'),

@@ -1,19 +1,9 @@
-import {
-	joinShown,
-	sliceShown,
-	type Shown,
-	words,
-} from '../../core/text/shown.ts';
+import {joinShown, sliceShown, words, type Shown} from '../../core/text/shown.ts';
 import {cut, fit, graphemesOf, widthOf} from '../../core/text/width.ts';
 import {wrap} from '../../core/text/wrap.ts';
 import type {Glyphs} from '../theme/glyphs.ts';
 import type {Tone} from '../theme/tones.ts';
-import {
-	gap,
-	type LineSpec,
-	type Piece,
-	piece,
-} from './piece.ts';
+import {gap, piece, type LineSpec, type Piece} from './piece.ts';
 
 /** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
 export type PaneView = {

@@ -10,7 +10,7 @@ import type {ViewProperties} from './shown-model.ts';
 import {paneLines, type PaneView} from './text-pane.ts';
 
 /** Scrollable text with a title. `where` is the scroll position and `aside` is an optional legend. */
-export type TextViewModel = {
+type TextViewModel = {
 	readonly title: Shown;
 	readonly where: Shown;
 	readonly aside: Shown | null;

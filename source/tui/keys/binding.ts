@@ -1,5 +1,5 @@
 import type {Action} from '../../actions/action.ts';
-import {actionKey, type KeyGroup, keyTable, type Verb} from './table.ts';
+import {actionKey, keyTable, type KeyGroup, type Verb} from './table.ts';
 
 /**
  * A key binding of a screen or modal. A null `hint` hides it from the hint bar. If `unavailable` is set, pressing the

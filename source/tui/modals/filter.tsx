@@ -3,8 +3,8 @@ import {inputLine} from '../components/input-line.ts';
 import {Lines} from '../components/lines.tsx';
 import type {ViewProperties} from '../components/shown-model.ts';
 import {bind} from '../keys/binding.ts';
-import {aroundCaret, edit, type LineEdit, lineOf, paste} from '../state/line-edit.ts';
-import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../state/modal.ts';
+import {aroundCaret, edit, lineOf, paste, type LineEdit} from '../state/line-edit.ts';
+import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
 import {useGlyphs} from '../theme/context.ts';
 
 /** The filter or search input. `before` is the query to restore on cancel. */

@@ -3,11 +3,11 @@ import {plural} from '../../core/text/plural.ts';
 import {words} from '../../core/text/shown.ts';
 import {fit} from '../../core/text/width.ts';
 import {Lines} from '../components/lines.tsx';
-import {blankLine, gap, line, type LineSpec, piece, spread} from '../components/piece.ts';
+import {blankLine, gap, line, piece, spread, type LineSpec} from '../components/piece.ts';
 import type {ViewProperties} from '../components/shown-model.ts';
-import {bind, type Binding, keyLabel, moving} from '../keys/binding.ts';
-import {type KeyGroup, keyGroups, type Verb} from '../keys/table.ts';
-import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../state/modal.ts';
+import {bind, keyLabel, moving, type Binding} from '../keys/binding.ts';
+import {keyGroups, type KeyGroup, type Verb} from '../keys/table.ts';
+import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
 import {moveTop} from '../state/scroll.ts';
 
 /** `bindings` are the key bindings that were active when help was opened. */

@@ -3,8 +3,8 @@ import {Lines} from '../components/lines.tsx';
 import {drawingLines} from '../components/machine.ts';
 import type {ViewProperties} from '../components/shown-model.ts';
 import {bind, moving} from '../keys/binding.ts';
-import {drawMachine, type MachineUse, type PathLine, pathLines} from '../state/machine.ts';
-import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../state/modal.ts';
+import {drawMachine, pathLines, type MachineUse, type PathLine} from '../state/machine.ts';
+import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
 import type {Toned} from '../state/model.ts';
 import {moveTop} from '../state/scroll.ts';
 

@@ -4,12 +4,12 @@ import {fit} from '../../core/text/width.ts';
 import {inputLine} from '../components/input-line.ts';
 import {Lines} from '../components/lines.tsx';
 import {paragraph} from '../components/paragraph.ts';
-import {gap, type LineSpec, piece} from '../components/piece.ts';
+import {gap, piece, type LineSpec} from '../components/piece.ts';
 import type {ViewProperties} from '../components/shown-model.ts';
-import {bind, type Binding, keyLabel} from '../keys/binding.ts';
-import {aroundCaret, edit, emptyLine, type LineEdit, paste} from '../state/line-edit.ts';
-import {close, type Modal, type ModalEvent, type ModalOutcome, stay} from '../state/modal.ts';
-import {atTop, type ListPosition, moveCursor, settle} from '../state/scroll.ts';
+import {bind, keyLabel, type Binding} from '../keys/binding.ts';
+import {aroundCaret, edit, emptyLine, paste, type LineEdit} from '../state/line-edit.ts';
+import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
+import {atTop, moveCursor, settle, type ListPosition} from '../state/scroll.ts';
 import {useGlyphs} from '../theme/context.ts';
 
 /** `bindings` are the commands that were active when the palette was opened. */

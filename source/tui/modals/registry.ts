@@ -15,7 +15,7 @@ const modals = {
 	palette: {...paletteModal, view: PaletteView},
 };
 
-export type ModalId = keyof typeof modals;
+type ModalId = keyof typeof modals;
 export type ModalState<Id extends ModalId = ModalId> = ReturnType<typeof modals[Id]['open']>;
 export type ModalModel<Id extends ModalId = ModalId> = ReturnType<typeof modals[Id]['select']>;
 type Input<Id extends ModalId> = Parameters<typeof modals[Id]['open']>[0];

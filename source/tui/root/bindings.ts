@@ -1,7 +1,7 @@
 import {bind, type Binding} from '../keys/binding.ts';
 import {getModal} from '../modals/registry.ts';
 import {getScreen} from '../screens/registry.ts';
-import {type RootState, topModal, topScreen} from './state.ts';
+import {topModal, topScreen, type RootState} from './state.ts';
 
 /** Whether an action is currently changing the cluster. */
 export const isWriting = ({running}: RootState): boolean => running.some(({mode}) => mode === 'exclusive');

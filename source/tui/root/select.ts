@@ -1,15 +1,15 @@
 import {percent} from '../../core/text/numbers.ts';
 import {span} from '../../core/text/times.ts';
-import {type Binding, keyLabel} from '../keys/binding.ts';
+import {keyLabel, type Binding} from '../keys/binding.ts';
 import {getModal, type ModalModel} from '../modals/registry.ts';
 import {getScreen, type ScreenModel} from '../screens/registry.ts';
 import type {FlashTone} from '../state/intent.ts';
 import type {Loading} from '../state/loading.ts';
-import {type Tone, type Toned, toned} from '../state/model.ts';
+import {toned, type Tone, type Toned} from '../state/model.ts';
 import type {TabLabel} from '../state/screen.ts';
 import {fitsScreen} from '../state/size.ts';
 import {bindingsInForce} from './bindings.ts';
-import {bodyRows, footRows, type RootState, surroundingsOf, topModal, topScreen} from './state.ts';
+import {bodyRows, footRows, surroundingsOf, topModal, topScreen, type RootState} from './state.ts';
 
 type HeaderSource = {
 	readonly crumbs: readonly string[];

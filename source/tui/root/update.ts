@@ -3,13 +3,13 @@ import type {Keystroke} from '../keys/keystroke.ts';
 import type {Verb} from '../keys/table.ts';
 import {getModal, isModal} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
-import {type Command, type EffectEvent, writes} from '../state/effect.ts';
+import {writes, type Command, type EffectEvent} from '../state/effect.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent} from '../state/modal.ts';
 import type {Outcome, ScreenEvent} from '../state/outcome.ts';
 import {bindingsInForce, isWriting} from './bindings.ts';
 import type {InitialRelease, Message} from './message.ts';
-import {bodyRows, type RootState, surroundingsOf, topModal, topScreen} from './state.ts';
+import {bodyRows, surroundingsOf, topModal, topScreen, type RootState} from './state.ts';
 
 type Next = {readonly state: RootState; readonly commands: readonly Command[]};
 

@@ -1,12 +1,6 @@
-import {
-	driftBlock,
-	healthRank,
-	liveBlock,
-	toldFirst,
-	type ToldBlock,
-} from '../../core/drift/tell-block.ts';
-import {tellReady, unknownLines} from '../../core/drift/tell.ts';
 import {tellRules} from '../../core/drift/ignore/tell-rules.ts';
+import {driftBlock, healthRank, liveBlock, toldFirst, type ToldBlock} from '../../core/drift/tell-block.ts';
+import {tellReady, unknownLines} from '../../core/drift/tell.ts';
 import type {ObjectDrift} from '../../core/drift/types.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';

@@ -1,12 +1,6 @@
 import {fail, type Result} from '../../core/problem/problem.ts';
 import type {Steps} from '../../ports/step.ts';
-import type {
-	Effect,
-	EffectEvent,
-	EffectReport,
-	Use,
-	Uses,
-} from '../state/effect.ts';
+import type {Effect, EffectEvent, EffectReport, Use, Uses} from '../state/effect.ts';
 
 export type UseTable = {readonly [U in Use]: (input: Uses[U]['input'], signal: AbortSignal) => Steps<Uses[U]['value']>};
 

@@ -1,4 +1,4 @@
-export type Dispatch<M> = (message: M) => void;
+type Dispatch<M> = (message: M) => void;
 
 /** Keeps the UI state outside React. */
 export type Store<S, M> = {

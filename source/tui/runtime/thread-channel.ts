@@ -23,7 +23,7 @@ type Message =
 	| {readonly kind: 'record'; readonly id: string; readonly payload: Uint8Array}
 	| {readonly kind: 'redactor'; readonly updates: readonly RedactorUpdate[]};
 
-export type Channel = {
+type Channel = {
 	readonly call: (name: string, parameters: readonly unknown[]) => Promise<unknown>;
 	readonly stream: (name: string, parameters: readonly unknown[]) => Stream;
 };

@@ -9,7 +9,7 @@ import {deserialize, serialize} from 'node:v8';
 
 type RecordHolder = {decoded: unknown};
 
-export type Codec = {
+type Codec = {
 	readonly encode: (value: unknown) => Uint8Array;
 	readonly decode: (payload: Uint8Array) => unknown;
 	/** Stores a decoded record that the other thread sent. */

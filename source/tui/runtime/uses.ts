@@ -1,9 +1,9 @@
 import {executeAction} from '../../actions/registry.ts';
+import type {HelmFound} from '../../core/helm/found.ts';
 import {groupRecords, rowOf} from '../../core/ledger/group-releases.ts';
 import {releaseNameOf} from '../../core/ledger/identity.ts';
 import type {ReleaseRow} from '../../core/ledger/types.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
-import type {HelmFound} from '../../core/helm/found.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
@@ -14,13 +14,13 @@ import {rehearseGroup} from '../../use-cases/rehearse-group.ts';
 import {triageRelease} from '../../use-cases/triage-release.ts';
 import {triageWatched} from '../../use-cases/triage-watched.ts';
 import type {Uses} from '../state/effect.ts';
-import {listBackups, readActs} from './read-own.ts';
-import {offersOf} from './read-repairs.ts';
 import {readDiff} from './read-diff.ts';
 import {readDrift} from './read-drift.ts';
 import {readObject} from './read-object.ts';
+import {listBackups, readActs} from './read-own.ts';
 import {readPart} from './read-part.ts';
 import {readPlan} from './read-plan.ts';
+import {offersOf} from './read-repairs.ts';
 import type {UseTable} from './runner.ts';
 
 /** How long the cursor must stay on a release before its preview is loaded. */

@@ -31,7 +31,7 @@ const screens = {
 	repairs: {...repairsScreen, view: RepairsView},
 };
 
-export type ScreenId = keyof typeof screens;
+type ScreenId = keyof typeof screens;
 export type ScreenState<Id extends ScreenId = ScreenId> = ReturnType<typeof screens[Id]['open']>;
 export type ScreenModel<Id extends ScreenId = ScreenId> = ReturnType<typeof screens[Id]['select']>;
 type Input<Id extends ScreenId> = Parameters<typeof screens[Id]['open']>[0];

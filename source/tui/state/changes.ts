@@ -1,10 +1,10 @@
 import type {Verb} from '../keys/table.ts';
 import type {Intent} from './intent.ts';
-import type {PaneRoom} from './pane-rows.ts';
-import {showNext, type TextPane} from './text-pane.ts';
+import type {PaneRoom, TextPane} from './pane-rows.ts';
+import {showNext} from './text-pane.ts';
 
 /** The scrolled pane, or a message if there is no further change to jump to. */
-export type ChangeFound = {readonly pane: TextPane; readonly intents: readonly []} | {readonly pane: null; readonly intents: readonly [Intent]};
+type ChangeFound = {readonly pane: TextPane; readonly intents: readonly []} | {readonly pane: null; readonly intents: readonly [Intent]};
 
 /** Jumps to the next or previous change. `what` is the noun for the message displayed when there is none. */
 export const toChange = (pane: TextPane, lines: ReadonlyArray<{readonly change: boolean}>, {verb, what, room}: {readonly verb: Verb; readonly what: string; readonly room: PaneRoom}): ChangeFound => {

@@ -1,21 +1,16 @@
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
-import type {GroupOutcome, GroupPlan} from '../../core/group/types.ts';
-import type {Problem, Result} from '../../core/problem/problem.ts';
-import type {ToldPlan} from '../../core/plan/tell-objects.ts';
-import type {HelmFound} from '../../core/helm/found.ts';
-import type {Plan} from '../../core/plan/types.ts';
-import type {RepairOffer} from '../../core/plan/repair/types.ts';
-import type {StoredObject} from '../../core/object/stored-object.ts';
 import type {SideRow} from '../../core/drift/side-by-side.ts';
 import type {ToldBlock} from '../../core/drift/tell-block.ts';
 import type {DriftSummary, ObjectDrift} from '../../core/drift/types.ts';
+import type {GroupOutcome, GroupPlan} from '../../core/group/types.ts';
+import type {HelmFound} from '../../core/helm/found.ts';
+import type {History, ReleaseReference, ReleaseRow, Revision} from '../../core/ledger/types.ts';
+import type {StoredObject} from '../../core/object/stored-object.ts';
+import type {RepairOffer} from '../../core/plan/repair/types.ts';
+import type {ToldPlan} from '../../core/plan/tell-objects.ts';
+import type {Plan} from '../../core/plan/types.ts';
 import type {ToldLine} from '../../core/print/told.ts';
-import type {
-	History,
-	ReleaseReference,
-	ReleaseRow,
-	Revision,
-} from '../../core/ledger/types.ts';
+import type {Problem, Result} from '../../core/problem/problem.ts';
 import type {Act} from '../../core/report/acts.ts';
 import type {OwnBackup} from '../../core/report/own-backup.ts';
 import type {Triage} from '../../core/runbook/types.ts';

@@ -2,7 +2,7 @@ import type {Problem} from '../../core/problem/problem.ts';
 import type {EffectReport} from './effect.ts';
 
 /** `total` is null while it is unknown. */
-export type Progress = {readonly what: string; readonly done: number; readonly total: number | null};
+type Progress = {readonly what: string; readonly done: number; readonly total: number | null};
 
 /**
  * The state of an asynchronous read. The previous value is kept during a refresh and after a failed one, so the UI can

@@ -1,9 +1,9 @@
 import {describeText} from '../../core/ledger/description.ts';
 import type {History, Revision} from '../../core/ledger/types.ts';
-import {type Toned, toned} from './model.ts';
+import {toned, type Toned} from './model.ts';
 
 /** The operation that created a revision, followed by the statuses it passed through. */
-export type Path = {readonly revision: string; readonly steps: readonly string[]; readonly note: string};
+type Path = {readonly revision: string; readonly steps: readonly string[]; readonly note: string};
 
 export type MachineUse = {
 	/** The status of the latest revision, or null if it is unknown. */

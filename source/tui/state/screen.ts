@@ -8,7 +8,7 @@ import type {Ground, Surroundings} from './surroundings.ts';
 export type TabLabel = {readonly digit: string; readonly label: string; readonly current: boolean};
 
 /** A screen's contribution to the header. */
-export type ScreenHeader = {
+type ScreenHeader = {
 	/** Breadcrumbs after the kube context. */
 	readonly crumbs: readonly string[];
 	readonly title?: Toned | null;

@@ -4,7 +4,7 @@ import {copied, type Intent} from './intent.ts';
 import {ask, next, type Outcome} from './outcome.ts';
 
 /** The intent that opens the selected item, the text to copy for it, and the effect that reloads the list. */
-export type ShortList = {readonly opens: Intent | null; readonly text: string | null; readonly reading: EffectRequest};
+type ShortList = {readonly opens: Intent | null; readonly text: string | null; readonly reading: EffectRequest};
 
 /** Handles the open, copy, reload and back commands of a simple list. */
 export const onListVerb = <State>(state: State, verb: Verb, {opens, text, reading}: ShortList): Outcome<State> => {

@@ -2,6 +2,6 @@
 export type Size = {readonly columns: number; readonly rows: number};
 
 /** Below this size, the UI displays only a request to enlarge the terminal. */
-export const smallest: Size = {columns: 40, rows: 10};
+const smallest: Size = {columns: 40, rows: 10};
 
 export const fitsScreen = ({columns, rows}: Size): boolean => columns >= smallest.columns && rows >= smallest.rows;

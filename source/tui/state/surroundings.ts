@@ -1,6 +1,6 @@
 import type {HelmFound} from '../../core/helm/found.ts';
-import type {TeamNotes} from '../../core/runbook/team-note.ts';
 import type {Problem} from '../../core/problem/problem.ts';
+import type {TeamNotes} from '../../core/runbook/team-note.ts';
 import type {Place} from '../../ports/session.ts';
 import type {Size} from './size.ts';
 

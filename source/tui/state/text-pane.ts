@@ -1,14 +1,5 @@
 import type {Verb} from '../keys/table.ts';
-import {
-	fitting,
-	fittingBefore,
-	halfOf,
-	lastTop,
-	type PaneRoom,
-	type TextPane,
-} from './pane-rows.ts';
-
-export type {PaneRoom, TextPane} from './pane-rows.ts';
+import {fitting, fittingBefore, halfOf, lastTop, type PaneRoom, type TextPane} from './pane-rows.ts';
 
 export const emptyPane: TextPane = {
 	lines: [], beside: null, cursor: null, top: 0, left: 0, wrap: false, query: '', matches: [], match: null,

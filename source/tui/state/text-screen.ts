@@ -1,9 +1,9 @@
 import type {Verb} from '../keys/table.ts';
 import {toChange} from './changes.ts';
 import {ask, next, type Outcome} from './outcome.ts';
-import {textRoom} from './pane-rows.ts';
+import {textRoom, type TextPane} from './pane-rows.ts';
 import type {Surroundings} from './surroundings.ts';
-import {readOn, type TextPane} from './text-pane.ts';
+import {readOn} from './text-pane.ts';
 
 /** Handles the commands shared by diff screens: jumping between changes, searching, scrolling and going back. */
 export const onTextVerb = <S extends {readonly pane: TextPane}>(state: S, lines: ReadonlyArray<{readonly change: boolean}>, verb: Verb, surroundings: Surroundings): Outcome<S> => {

@@ -1,5 +1,5 @@
 import {createContext, useContext} from 'react';
-import {type Glyphs, glyphsFor} from './glyphs.ts';
+import {glyphsFor, type Glyphs} from './glyphs.ts';
 
 const GlyphContext = createContext<Glyphs>(glyphsFor(true));
 

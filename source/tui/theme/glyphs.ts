@@ -1,7 +1,7 @@
-import {type Shown, words} from '../../core/text/shown.ts';
+import {words, type Shown} from '../../core/text/shown.ts';
 
 /** A status icon, always displayed next to a text label. */
-export type StatusGlyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
+type StatusGlyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
 
 export type Glyphs = {
 	readonly status: Readonly<Record<StatusGlyph, Shown>>;

@@ -17,10 +17,10 @@ const stamp = (milliseconds: number): string => new Date(milliseconds).toISOStri
  * Returns `TIME-NAMESPACE-NAME`. The time includes milliseconds, so that backups made in the same second do not
  * collide.
  */
-export const backupId = (milliseconds: number, {cluster, release}: Plan): string => `${stamp(milliseconds)}-${release.namespace ?? cluster.namespace}-${release.name}`;
+const backupId = (milliseconds: number, {cluster, release}: Plan): string => `${stamp(milliseconds)}-${release.namespace ?? cluster.namespace}-${release.name}`;
 
 /** `id` is the argument for `undo`, and `folder` is the location to display. */
-export type Saved = {readonly id: string; readonly folder: string};
+type Saved = {readonly id: string; readonly folder: string};
 
 /** `targets` are the live resources about to change. `seen` is the prior diagnosis, or null if it is unavailable. */
 type ToSave = {readonly history: History; readonly targets?: ReadonlyMap<string, JsonValue>; readonly seen: Seen | null; readonly beside?: readonly BackupFile[]};

@@ -1,10 +1,10 @@
 import {belongsTo} from '../../core/ledger/belongs-to.ts';
+import {parseRecordName} from '../../core/object/record-name.ts';
+import type {StoredObject} from '../../core/object/stored-object.ts';
 import {movedCluster, movedRecords} from '../../core/plan/moved.ts';
 import type {SeenRecord} from '../../core/plan/strangers.ts';
 import type {Plan} from '../../core/plan/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {parseRecordName} from '../../core/object/record-name.ts';
-import type {StoredObject} from '../../core/object/stored-object.ts';
 import type {Session} from '../../ports/session.ts';
 import {drained, inside} from '../progress.ts';
 

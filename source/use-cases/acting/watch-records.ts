@@ -13,7 +13,7 @@ import {seeRecords} from './verify.ts';
 const pollSeconds = 5;
 
 /** The parts of an action's outcome that the watch reads and updates. */
-export type Watched = Pick<RollbackOutcome, 'after' | 'strangers' | 'watch'> & {readonly plan: Plan; readonly phase: string};
+type Watched = Pick<RollbackOutcome, 'after' | 'strangers' | 'watch'> & {readonly plan: Plan; readonly phase: string};
 
 const recordsOf = ({revisions}: History): readonly SeenRecord[] => revisions.map(({revision, record: {object}}) => ({
 	name: object.name,
@@ -24,7 +24,7 @@ const recordsOf = ({revisions}: History): readonly SeenRecord[] => revisions.map
 }));
 
 /** Whether a plan acts on a lock, and so ends with a watch. */
-export const hasWatch = ({steps}: Plan): boolean => steps.some(({id}) => id === 'watch');
+const hasWatch = ({steps}: Plan): boolean => steps.some(({id}) => id === 'watch');
 
 /**
 Watches the records after an action on a lock, for `--watch-for` or one minute.

@@ -1,6 +1,6 @@
+import type {JournalEntry} from '../../core/journal/journal-text.ts';
 import type {Plan} from '../../core/plan/types.ts';
 import type {Problem, Result} from '../../core/problem/problem.ts';
-import type {JournalEntry} from '../../ports/file-system.ts';
 import type {Session} from '../../ports/session.ts';
 import {personOf} from '../person.ts';
 

@@ -1,10 +1,10 @@
 import {groupRecords} from '../../core/ledger/group-releases.ts';
 import {labelStatus, storedRevision} from '../../core/ledger/identity.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
+import {readStored, type Ground} from '../drift/read-stored.ts';
+import type {Look} from '../look.ts';
 import {drained} from '../progress.ts';
 import {asKnown, readRecords} from '../read-records.ts';
-import {readStored, type Ground} from '../drift/read-stored.ts';
-import type {Look} from '../look-once.ts';
 
 /** Only the latest and deployed records of each release are read, up to this total. */
 const mostRecords = 400;
@@ -12,7 +12,7 @@ const mostRecords = 400;
 const limit = 8;
 
 /** Another release's status and the resources in its latest and deployed revisions. */
-export type Lister = {
+type Lister = {
 	readonly namespace: string;
 	readonly name: string;
 	readonly status: string | null;

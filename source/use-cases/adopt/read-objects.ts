@@ -3,16 +3,16 @@ import type {History} from '../../core/ledger/types.ts';
 import {addressOf, type KindScope, type ObjectName} from '../../core/manifest/address.ts';
 import {liveObjectOf} from '../../core/object/live-object.ts';
 import {ownerOf} from '../../core/ownership/owner-of.ts';
+import type {ObjectOwner} from '../../core/ownership/types.ts';
 import {withoutMarks} from '../../core/ownership/without-marks.ts';
 import {objectsNamed, type NamedKind} from '../../core/plan/adopt/parse-object.ts';
 import type {AdoptObject, OtherRelease} from '../../core/plan/adopt/types.ts';
 import {fail, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {ObjectOwner} from '../../core/ownership/types.ts';
 import type {LiveAnswer} from '../../ports/cluster.ts';
 import {usualKinds} from '../drift/read-neighbours.ts';
 import {readStored} from '../drift/read-stored.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {elsewhere, readListers, type Listers} from './read-listers.ts';
 import type {WantedObject} from './read-sources.ts';
 
@@ -20,7 +20,7 @@ import type {WantedObject} from './read-sources.ts';
  * The live resources, and the namespaces in which some releases could not be read. `missing` counts manifest resources
  * that do not exist yet.
  */
-export type ReadObjects = {readonly objects: readonly AdoptObject[]; readonly unlooked: readonly string[]; readonly missing: number};
+type ReadObjects = {readonly objects: readonly AdoptObject[]; readonly unlooked: readonly string[]; readonly missing: number};
 
 type Mine = {readonly namespace: string; readonly name: string};
 

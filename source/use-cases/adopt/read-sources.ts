@@ -1,11 +1,11 @@
+import type {ObjectName} from '../../core/manifest/address.ts';
 import {knownKinds} from '../../core/manifest/declared-kinds.ts';
 import {isHook} from '../../core/manifest/hook.ts';
 import {manifestObjects} from '../../core/manifest/objects.ts';
-import type {ObjectName} from '../../core/manifest/address.ts';
+import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {hasGzipMagic} from '../../core/record/gzip-header.ts';
 import {textOfInput} from '../../core/record/input-text.ts';
 import {counted} from '../../core/text/plural.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import type {Steps} from '../../ports/step.ts';
 import {inputLimit} from '../decode-file.ts';

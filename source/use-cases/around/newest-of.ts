@@ -1,11 +1,11 @@
 import {belongsTo} from '../../core/ledger/belongs-to.ts';
 import {storedRevision} from '../../core/ledger/identity.ts';
 import type {Release} from '../../core/record/types.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {drained} from '../progress.ts';
 import {readRecords} from '../read-records.ts';
 
-export type Newest = {readonly found: 'release'; readonly release: Release} | {readonly found: 'none' | 'unknown'};
+type Newest = {readonly found: 'release'; readonly release: Release} | {readonly found: 'none' | 'unknown'};
 
 /** Reads only the latest record of a release. The result is `unknown` if it cannot be read or decoded. */
 export const newestOf = async (look: Look, {namespace, name}: {readonly namespace: string; readonly name: string}, signal: AbortSignal): Promise<Newest> => {

@@ -1,8 +1,8 @@
+import type {Owner} from '../../core/ownership/types.ts';
 import {notAsked} from '../../core/problem/known.ts';
 import type {Facts, LogFacts} from '../../core/runbook/types.ts';
-import type {Owner} from '../../core/ownership/types.ts';
 import type {LoadedHistory} from '../load-history.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {readMakers} from './read-makers.ts';
 import {readOwnership} from './read-ownership.ts';
 import {readRights} from './read-rights.ts';

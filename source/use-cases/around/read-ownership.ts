@@ -1,19 +1,19 @@
 import type {ReleaseName} from '../../core/drift/object-state.ts';
-import {isKeptAtUninstall} from '../../core/manifest/uninstall-policy.ts';
-import {isKeptLive} from '../../core/object/resource-policy.ts';
-import {leavingOf, ownerOf} from '../../core/ownership/owner-of.ts';
-import {namedObject} from '../../core/ownership/named-object.ts';
-import {listedObjects, type ListedObject} from '../../core/ownership/lists.ts';
 import {lastRevision} from '../../core/ledger/believed.ts';
 import type {ObjectName} from '../../core/manifest/address.ts';
+import {isKeptAtUninstall} from '../../core/manifest/uninstall-policy.ts';
+import {isKeptLive} from '../../core/object/resource-policy.ts';
+import {listedObjects, type ListedObject} from '../../core/ownership/lists.ts';
+import {namedObject} from '../../core/ownership/named-object.ts';
+import {leavingOf, ownerOf} from '../../core/ownership/owner-of.ts';
+import type {Leaving, ListedElsewhere, ObjectOwner, OwnedObject} from '../../core/ownership/types.ts';
 import {known, notAsked, type Known} from '../../core/problem/known.ts';
 import type {Result} from '../../core/problem/problem.ts';
-import type {Leaving, ListedElsewhere, ObjectOwner, OwnedObject} from '../../core/ownership/types.ts';
 import type {Facts} from '../../core/runbook/types.ts';
 import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
 import {usualKinds} from '../drift/read-neighbours.ts';
 import {readStored, type Ground} from '../drift/read-stored.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {newestOf} from './newest-of.ts';
 import {candidatesOf} from './revisions.ts';
 

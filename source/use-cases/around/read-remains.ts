@@ -1,17 +1,17 @@
 import {managedByLabel} from '../../core/drift/desired.ts';
 import {marksOf} from '../../core/drift/marks.ts';
 import {unlistedObjects} from '../../core/drift/unlisted.ts';
+import {groupOf} from '../../core/manifest/address.ts';
 import {isKeptLive} from '../../core/object/resource-policy.ts';
 import {leavingOf} from '../../core/ownership/owner-of.ts';
-import {groupOf} from '../../core/manifest/address.ts';
+import type {MarkedObject} from '../../core/ownership/types.ts';
 import {known, notAsked, unreadable, type Known} from '../../core/problem/known.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {MarkedObject} from '../../core/ownership/types.ts';
 import type {Cluster, ServedKind} from '../../ports/cluster.ts';
 import {usualKinds} from '../drift/read-neighbours.ts';
 import type {KindName} from '../drift/read-stored.ts';
 import {inParallel} from '../in-parallel.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {drained} from '../progress.ts';
 
 /** These limits keep the search bounded on clusters with a thousand CRDs. */

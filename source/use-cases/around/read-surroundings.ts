@@ -3,12 +3,12 @@ import type {History} from '../../core/ledger/types.ts';
 import {known, notAsked, unreadable, type Known} from '../../core/problem/known.ts';
 import type {Problem, Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {NamespaceState, SilentWebhook, Surroundings} from '../../core/surroundings/types.ts';
 import {fullQuotas} from '../../core/surroundings/full-quotas.ts';
 import {namespaceState} from '../../core/surroundings/namespace-state.ts';
+import type {NamespaceState, SilentWebhook, Surroundings} from '../../core/surroundings/types.ts';
 import {askedWebhooks, hasReadyEndpoint, labelsOf, type AskedWebhook, type WrittenKind} from '../../core/surroundings/webhooks.ts';
 import type {Cluster, Discovery, ListQuery} from '../../ports/cluster.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {newestObjects} from './revisions.ts';
 
 const most = 500;

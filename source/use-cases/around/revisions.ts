@@ -1,16 +1,16 @@
 import {deployedRevision, lastRevision, revisionByNumber} from '../../core/ledger/believed.ts';
 import type {History, Revision} from '../../core/ledger/types.ts';
-import {notAsked} from '../../core/problem/known.ts';
-import {recommendRevision} from '../../core/runbook/recommend.ts';
-import type {Facts} from '../../core/runbook/types.ts';
-import type {Release} from '../../core/record/types.ts';
 import type {ManifestObject} from '../../core/manifest/objects.ts';
+import type {StoredApis} from '../../core/manifest/stored-apis.ts';
+import {notAsked, type Known} from '../../core/problem/known.ts';
+import type {Release} from '../../core/record/types.ts';
+import {recommendRevision} from '../../core/runbook/recommend.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
 import {readStored} from '../drift/read-stored.ts';
 import type {Look} from '../look.ts';
 
 /** A revision that the next upgrade or rollback would start from or restore. */
-export type Candidate = {readonly revision: number; readonly release: Release};
+type Candidate = {readonly revision: number; readonly release: Release};
 
 const candidateOf = (found: Revision | null): readonly Candidate[] => {
 	const {revision = null} = found ?? {};
@@ -22,7 +22,7 @@ const candidateOf = (found: Revision | null): readonly Candidate[] => {
  * Lists the latest revision, the deployed revision and the recommended rollback target, omitting duplicates and
  * undecoded records. With `apis`, also includes the target recommended once removed APIs are taken into account.
  */
-export const candidatesOf = (history: History, apis: Facts['apis'] = notAsked): readonly Candidate[] => {
+export const candidatesOf = (history: History, apis: Known<StoredApis> = notAsked): readonly Candidate[] => {
 	const targets = [recommendRevision(history).revision, recommendRevision(history, apis).revision].map(target => target === null ? null : revisionByNumber(history, target));
 	const found = [lastRevision(history), deployedRevision(history), ...targets].flatMap(revision => candidateOf(revision));
 	return new Map(found.map(candidate => [candidate.revision, candidate])).values().toArray();

@@ -8,11 +8,11 @@ import type {ManifestObject} from '../../core/manifest/objects.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Cluster, Discovery, LiveAnswer} from '../../ports/cluster.ts';
 import type {Steps} from '../../ports/step.ts';
+import type {ReadableRevision} from '../choose-revision.ts';
 import {inspectHealth} from '../inspect-health.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {doing, inside} from '../progress.ts';
 import {unreadFor, type Unread} from '../unread.ts';
-import type {ReadableRevision} from '../choose-revision.ts';
 import {compareOne, desiredFor, unlistedObject, type Ground} from './compare-object.ts';
 import {prepareWrites} from './next-writes.ts';
 import {readNeighbours} from './read-neighbours.ts';
@@ -20,7 +20,7 @@ import {kindsEverStored, readStored} from './read-stored.ts';
 import {askServer, type Tried} from './server-method.ts';
 
 /** A session that can read live resources, from either a cluster or a folder. */
-export type Reading = Look & {readonly cluster: Cluster};
+type Reading = Look & {readonly cluster: Cluster};
 
 type Input = {readonly history: History; readonly chosen: ReadableRevision; readonly server: boolean};
 

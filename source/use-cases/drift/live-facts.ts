@@ -1,11 +1,6 @@
 import {matchScore} from '../../core/drift/match-score.ts';
 import type {DriftReport} from '../../core/drift/types.ts';
-import {
-	deployedRevision,
-	lastRevision,
-	readByHelm,
-	revisionByNumber,
-} from '../../core/ledger/believed.ts';
+import {deployedRevision, lastRevision, readByHelm, revisionByNumber} from '../../core/ledger/believed.ts';
 import {isPending} from '../../core/ledger/status.ts';
 import type {History} from '../../core/ledger/types.ts';
 import {known, notAsked, unreadable} from '../../core/problem/known.ts';
@@ -17,7 +12,7 @@ import type {Cluster} from '../../ports/cluster.ts';
 import type {Steps} from '../../ports/step.ts';
 import {driftOfHistory} from '../inspect-drift.ts';
 import type {LoadedHistory} from '../load-history.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {inside} from '../progress.ts';
 import {readStored} from './read-stored.ts';
 

@@ -4,21 +4,17 @@ import {plannedMethods} from '../../core/drift/next/method.ts';
 import {createNextWrites, type NextWrites} from '../../core/drift/next/next-writes.ts';
 import {isTyped} from '../../core/drift/next/typed.ts';
 import type {RawChange} from '../../core/drift/types.ts';
-import {
-	deployedRevision,
-	lastRevision,
-	readByHelm,
-	revisionByNumber,
-} from '../../core/ledger/believed.ts';
+import {deployedRevision, lastRevision, readByHelm, revisionByNumber} from '../../core/ledger/believed.ts';
 import type {History, Revision} from '../../core/ledger/types.ts';
 import type {KindScope} from '../../core/manifest/address.ts';
 import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
-import {recommendRevision} from '../../core/runbook/recommend.ts';
+import type {StoredApis} from '../../core/manifest/stored-apis.ts';
+import type {Known} from '../../core/problem/known.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {Facts} from '../../core/runbook/types.ts';
-import type {Look} from '../look-once.ts';
+import {recommendRevision} from '../../core/runbook/recommend.ts';
+import type {Look} from '../look.ts';
 
-export type WrittenObject = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind' | 'namespace'> & {
+type WrittenObject = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind' | 'namespace'> & {
 	/** The stored document with Helm's metadata, or null if the resource is not in the manifest. */
 	readonly desired: JsonValue;
 	/** Null if the resource is missing. */
@@ -42,7 +38,7 @@ const manifestOf = (revision: Revision | null): string | null => revision?.recor
  * If none is recommended because all successful revisions have the deployed manifest, returns the newest of those. Such
  * a rollback still reapplies every resource and can fail like an upgrade (verified on Helm 4.3.1).
  */
-export const judgedTarget = (history: History, apis: Facts['apis']): number | null => {
+export const judgedTarget = (history: History, apis: Known<StoredApis>): number | null => {
 	const {revision} = recommendRevision(history, apis);
 	const [last = null, ...below] = readByHelm(history);
 	const isAmiss = history.anomalies.some(({code}) => code === 'elsewhere');

@@ -1,9 +1,9 @@
+import {managedByLabel} from '../../core/drift/desired.ts';
+import type {Surroundings} from '../../core/drift/fold.ts';
+import {marksOf} from '../../core/drift/marks.ts';
 import {groupOf, isNamespaced} from '../../core/manifest/address.ts';
 import {objectAt, textAt} from '../../core/object/api-value.ts';
-import {managedByLabel} from '../../core/drift/desired.ts';
-import {marksOf} from '../../core/drift/marks.ts';
 import {isMapping} from '../../core/record/json-kinds.ts';
-import type {Surroundings} from '../../core/drift/fold.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster, Discovery} from '../../ports/cluster.ts';
 import {unreadFor, type Unread} from '../unread.ts';

@@ -1,16 +1,16 @@
 import {readByHelm} from '../../core/ledger/believed.ts';
 import type {History} from '../../core/ledger/types.ts';
-import {knownKinds} from '../../core/manifest/declared-kinds.ts';
-import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import type {KindScope} from '../../core/manifest/address.ts';
+import {knownKinds} from '../../core/manifest/declared-kinds.ts';
 import {namedKinds} from '../../core/manifest/named-kinds.ts';
+import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import type {ManifestDocument} from '../../core/manifest/types.ts';
 import type {Release} from '../../core/record/types.ts';
 import type {Look} from '../look.ts';
 import {readHookDocuments} from '../read-documents.ts';
 
 /** A revision's resources and hooks. `faulty` lists the documents that could not be parsed. */
-export type StoredManifest = {
+type StoredManifest = {
 	readonly objects: readonly ManifestObject[];
 	readonly faulty: readonly ManifestDocument[];
 	readonly hooks: readonly ManifestObject[];

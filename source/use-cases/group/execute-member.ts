@@ -6,7 +6,7 @@ import type {Session} from '../../ports/session.ts';
 import type {Step} from '../../ports/step.ts';
 
 /** `last` is the latest partial outcome, kept because an error result does not include one. */
-export type MemberEnd = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
+type MemberEnd = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
 
 /**
  * Runs one release's plan with its own verification, backup and journal entries.

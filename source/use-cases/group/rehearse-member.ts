@@ -1,5 +1,5 @@
-import {getAction, getGroupSupport, planAction} from '../../actions/registry.ts';
 import type {ActionRequest} from '../../actions/action.ts';
+import {getAction, getGroupSupport, planAction} from '../../actions/registry.ts';
 import {alreadyAt, alreadyGone, chosenBefore} from '../../core/group/already.ts';
 import type {PastRun} from '../../core/group/past-run.ts';
 import type {GroupMember} from '../../core/group/types.ts';
@@ -9,7 +9,7 @@ import type {Session} from '../../ports/session.ts';
 import {inside, type Progress} from '../progress.ts';
 import type {Located} from './locate.ts';
 
-export type MemberInput = {
+type MemberInput = {
 	readonly request: ActionRequest;
 	/** Blocker codes that the user acknowledged for this release. */
 	readonly acknowledge: readonly string[];

@@ -10,7 +10,7 @@ const lines = 20;
 const bytes = 16 * 1024;
 
 /** The end of a container's log, oldest line first. */
-export type ReadLog = {readonly address: string; readonly source: LogSource; readonly lines: readonly string[]};
+type ReadLog = {readonly address: string; readonly source: LogSource; readonly lines: readonly string[]};
 
 type Asked = {readonly source: LogSource; readonly result: Result<readonly string[] | null>};
 

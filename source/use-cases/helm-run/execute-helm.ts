@@ -1,7 +1,7 @@
 import {quoteCommand} from '../../core/command/command.ts';
+import type {HelmJudge} from '../../core/plan/helm-judge.ts';
 import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import {standingReasons} from '../../core/plan/reasons.ts';
-import type {HelmJudge} from '../../core/plan/helm-judge.ts';
 import type {Plan} from '../../core/plan/types.ts';
 import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';

@@ -1,5 +1,5 @@
-import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import {movedRecords} from '../../core/plan/moved.ts';
+import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import {pinRecords} from '../../core/plan/plan-frame.ts';
 import type {Plan} from '../../core/plan/types.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';

@@ -2,7 +2,7 @@ import type {Result} from '../../core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../ports/helm-runner.ts';
 
 /** A line of Helm output or a timer tick. */
-export type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind: 'tick'};
+type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind: 'tick'};
 
 type Ticking = {
 	readonly helm: HelmRunner;

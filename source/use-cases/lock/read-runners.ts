@@ -7,13 +7,13 @@ import {findRunners, type SoughtClient} from '../../core/lock/find-runners.ts';
 import {usualNamespaces} from '../../core/lock/runner-kinds.ts';
 import type {Runners} from '../../core/lock/types.ts';
 import {known, notAsked, type Known} from '../../core/problem/known.ts';
-import {type Problem, type Result, ok} from '../../core/problem/problem.ts';
+import {ok, type Problem, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import {counted} from '../../core/text/plural.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import type {Steps} from '../../ports/step.ts';
 import {inParallel} from '../in-parallel.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 
 const atOnce = 6;
 

@@ -1,5 +1,5 @@
-import {addressOf, type ObjectName} from '../../core/manifest/address.ts';
 import type {History} from '../../core/ledger/types.ts';
+import {addressOf, type ObjectName} from '../../core/manifest/address.ts';
 import {objectsNamed} from '../../core/plan/adopt/parse-object.ts';
 import {controllerIn, tokensOf, type SeenController} from '../../core/plan/repair/finalizer/controller.ts';
 import {storedJobs} from '../../core/plan/repair/hook-jobs/stored-jobs.ts';
@@ -11,7 +11,7 @@ import {usualKinds} from '../drift/read-neighbours.ts';
 import {readJobLogs} from './read-job-logs.ts';
 
 /** The cluster state needed to repair live resources. Empty for repairs that edit only release records. */
-export type FoundFacts = Pick<RepairFacts, 'live' | 'unread' | 'controller'>;
+type FoundFacts = Pick<RepairFacts, 'live' | 'unread' | 'controller'>;
 
 const nothing: FoundFacts = {live: [], unread: [], controller: null};
 

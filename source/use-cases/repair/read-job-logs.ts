@@ -1,15 +1,15 @@
 import {objectsAt} from '../../core/health/read.ts';
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import type {ObjectName} from '../../core/manifest/address.ts';
+import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 
-export type LogSize = {readonly lines: number; readonly bytes: number};
+type LogSize = {readonly lines: number; readonly bytes: number};
 
-export type JobLog = {readonly pod: string; readonly container: string; readonly text: string};
+type JobLog = {readonly pod: string; readonly container: string; readonly text: string};
 
 /** The logs of a Job's pods, with a flag that is set if the pods or any log could not be read. */
-export type JobLogs = {readonly logs: readonly JobLog[]; readonly unread: boolean};
+type JobLogs = {readonly logs: readonly JobLog[]; readonly unread: boolean};
 
 const containersOf = (pod: JsonValue): readonly string[] => {
 	const spec = isApiObject(pod) ? objectAt(pod, 'spec') : {};

@@ -1,5 +1,5 @@
-import type {Plan} from '../../core/plan/types.ts';
 import {standingReasons} from '../../core/plan/reasons.ts';
+import type {Plan} from '../../core/plan/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {BackupFile} from '../../ports/file-system.ts';
 import type {Session} from '../../ports/session.ts';

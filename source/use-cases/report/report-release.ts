@@ -1,16 +1,9 @@
 import {readHistory} from '../../core/ledger/read-history.ts';
 import type {History} from '../../core/ledger/types.ts';
 import {readSaved} from '../../core/plan/undo/saved-records.ts';
-import {ok, fail} from '../../core/problem/problem.ts';
+import {fail, ok} from '../../core/problem/problem.ts';
 import {actsOf, type Act} from '../../core/report/acts.ts';
-import {
-	commandsOf,
-	isMutation,
-	leftToDo,
-	reportedRevisions,
-	type Report,
-	type ReportedAct,
-} from '../../core/report/report.ts';
+import {commandsOf, isMutation, leftToDo, reportedRevisions, type Report, type ReportedAct} from '../../core/report/report.ts';
 import {readSeen, seenFile, seenOf, type Seen} from '../../core/report/seen.ts';
 import {triage} from '../../core/runbook/triage.ts';
 import {utc} from '../../core/text/times.ts';

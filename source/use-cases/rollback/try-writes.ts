@@ -1,14 +1,14 @@
 import type {TriedWrite} from '../../core/plan/rehearsal/tried.ts';
 import type {PlannedObject} from '../../core/plan/types.ts';
-import type {ApplyAnswer, Cluster} from '../../ports/cluster.ts';
 import type {Result} from '../../core/problem/problem.ts';
+import type {ApplyAnswer, Cluster} from '../../ports/cluster.ts';
 import {inParallel} from '../in-parallel.ts';
 import type {Progress} from '../progress.ts';
 
 const limit = 12;
 
 /** A resource to dry-run, including the metadata that Helm adds. */
-export type Attempt = Pick<PlannedObject, 'address' | 'wanted'>;
+type Attempt = Pick<PlannedObject, 'address' | 'wanted'>;
 
 const answerOf = (answer: Result<ApplyAnswer>, conflicts: Extract<TriedWrite, {kind: 'applied'}>['conflicts']): TriedWrite => {
 	if (!answer.ok) {

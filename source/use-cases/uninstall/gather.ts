@@ -1,9 +1,9 @@
-import {releaseNameOf} from '../../core/ledger/identity.ts';
-import {filledTextAt, isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import {objectsAt} from '../../core/health/read.ts';
+import {releaseNameOf} from '../../core/ledger/identity.ts';
 import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
-import {chartCrds} from '../../core/plan/uninstall/chart-crds.ts';
+import {filledTextAt, isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import type {SeenController} from '../../core/plan/repair/finalizer/controller.ts';
+import {chartCrds} from '../../core/plan/uninstall/chart-crds.ts';
 import {handledKey, takenRelease, type UninstallFacts} from '../../core/plan/uninstall/facts.ts';
 import {openFinalizers} from '../../core/plan/uninstall/finalizers.ts';
 import {hookMethod, keptHooks, runningHooks} from '../../core/plan/uninstall/hooks.ts';
@@ -13,7 +13,7 @@ import type {JsonValue} from '../../core/record/types.ts';
 import {counted} from '../../core/text/plural.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import {readDenied, type Touched} from '../helm-run/read-denied.ts';
-import type {Look} from '../look-once.ts';
+import type {Look} from '../look.ts';
 import {doing, drained, inside, type Progress} from '../progress.ts';
 import {readController} from '../repair/read-found.ts';
 import {tryHooks} from '../rollback/read-hook-objects.ts';
@@ -21,7 +21,7 @@ import {readLive} from '../rollback/read-live.ts';
 import {readMadeClaims, readVolumes} from './read-storage.ts';
 
 /** The facts available before manifests and live resources are read. */
-export type Begun = Omit<UninstallFacts, keyof typeof nothingSeen | 'documents' | 'hooks' | 'crds' | 'served'>;
+type Begun = Omit<UninstallFacts, keyof typeof nothingSeen | 'documents' | 'hooks' | 'crds' | 'served'>;
 
 const nothingSeen = {
 	live: new Map(),

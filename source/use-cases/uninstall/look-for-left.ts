@@ -1,5 +1,5 @@
-import {liveObjectOf} from '../../core/object/live-object.ts';
 import type {ObjectName} from '../../core/manifest/address.ts';
+import {liveObjectOf} from '../../core/object/live-object.ts';
 import {leavingOf} from '../../core/ownership/owner-of.ts';
 import type {LeftObject} from '../../core/plan/outcome.ts';
 import type {PlannedObject} from '../../core/plan/types.ts';

@@ -1,11 +1,11 @@
-import {filledTextAt, isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import type {ManifestObject} from '../../core/manifest/objects.ts';
-import {madeClaims} from '../../core/plan/uninstall/made-claims.ts';
+import {filledTextAt, isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
 import type {MadeClaim, UninstallFacts, Volume} from '../../core/plan/uninstall/facts.ts';
+import {madeClaims} from '../../core/plan/uninstall/made-claims.ts';
 import {known, unreadable, type Known} from '../../core/problem/known.ts';
+import type {Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
-import type {Result} from '../../core/problem/problem.ts';
 
 type Live = UninstallFacts['live'];
 

@@ -1,8 +1,8 @@
-import {sameValue} from '../../core/record/same-value.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
 import {valueAtPointer} from '../../core/object/json-patch.ts';
+import {liveObjectOf} from '../../core/object/live-object.ts';
 import type {ObjectPatch, Plan} from '../../core/plan/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import {sameValue} from '../../core/record/same-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Session} from '../../ports/session.ts';
 import {moved} from '../acting/verify.ts';

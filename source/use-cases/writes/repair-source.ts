@@ -4,7 +4,7 @@ import {fail, ok} from '../../core/problem/problem.ts';
 import {plannedChanges, type WriteSource} from './write-source.ts';
 
 /** `maxBytes` limits the decompressed size of a release record. */
-export type RepairGround = {readonly history: History; readonly now: number; readonly maxBytes: number};
+type RepairGround = {readonly history: History; readonly now: number; readonly maxBytes: number};
 
 /**
  * Applies the plan's field changes. A new revision is copied from the revision in the `from` value of its `version`

@@ -1,5 +1,5 @@
-import {changeInWords} from '../../core/plan/tell-change.ts';
 import {movedCluster, movedRecords} from '../../core/plan/moved.ts';
+import {changeInWords} from '../../core/plan/tell-change.ts';
 import type {Plan, PlannedPatch} from '../../core/plan/types.ts';
 import type {WriteOutcome} from '../../core/plan/writes/outcome.ts';
 import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';

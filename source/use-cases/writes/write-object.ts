@@ -1,7 +1,7 @@
-import {sameValue} from '../../core/record/same-value.ts';
-import {withoutStatus} from '../../core/plan/writes/object-patch.ts';
 import type {ObjectPatch} from '../../core/plan/types.ts';
+import {withoutStatus} from '../../core/plan/writes/object-patch.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
+import {sameValue} from '../../core/record/same-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Session} from '../../ports/session.ts';
 import {moved} from '../acting/verify.ts';

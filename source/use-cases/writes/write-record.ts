@@ -1,8 +1,8 @@
 import type {StoredObject} from '../../core/object/stored-object.ts';
 import {movedRecords} from '../../core/plan/moved.ts';
 import type {PinnedRecord, RecordPatch} from '../../core/plan/types.ts';
-import {recordNameIn} from '../../core/plan/writes/record-address.ts';
 import type {WriteOutcome} from '../../core/plan/writes/outcome.ts';
+import {recordNameIn} from '../../core/plan/writes/record-address.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {LedgerWriter} from '../../ports/ledger-writer.ts';
 import type {Session} from '../../ports/session.ts';

@@ -1,13 +1,7 @@
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {openDirectory} from '../../../source/adapters/directory/open.ts';
 import {readInput} from '../../../source/adapters/node/read-input.ts';
 import type {Cluster} from '../../../source/ports/cluster.ts';

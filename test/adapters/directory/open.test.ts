@@ -1,27 +1,13 @@
-import {
-	chmod,
-	mkdir,
-	mkdtemp,
-	rm,
-	symlink,
-	utimes,
-	writeFile,
-} from 'node:fs/promises';
+import {chmod, mkdir, mkdtemp, rm, symlink, utimes, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import {gzipSync} from 'node:zlib';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {openDirectory, type Directory} from '../../../source/adapters/directory/open.ts';
 import {readInput} from '../../../source/adapters/node/read-input.ts';
-import {encodeRelease} from '../../../source/core/record/encode.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
+import {encodeRelease} from '../../../source/core/record/encode.ts';
 import type {LedgerListing} from '../../../source/ports/ledger-store.ts';
 
 let folder: string;

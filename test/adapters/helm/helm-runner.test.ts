@@ -293,7 +293,7 @@ describe('running Helm', () => {
 	it('outlives the process that started it, and its kubeconfig is still removed', async () => {
 		program(`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`);
 		const script = path.join(folder, 'parent.mts');
-		const source = JSON.stringify(path.join(import.meta.dirname, '..', '..', '..', 'source', 'adapters', 'helm', 'helm-runner.ts'));
+		const source = JSON.stringify(path.join(import.meta.dirname, '../../../source/adapters/helm/helm-runner.ts'));
 		const options = JSON.stringify({...base(), redact: undefined});
 		writeFileSync(script, String.raw`import {createHelmRunner} from ${source};
 for await (const line of createHelmRunner({...${options}, redact: text => text, kubeconfig: async () => ({ok: true, value: {text: 'kind: Config'}})}).run([], new AbortController().signal)) {

@@ -1,13 +1,9 @@
 import {createKubernetesCluster} from '../../../source/adapters/kubernetes/cluster.ts';
 import {failure, json} from '../../contracts/api-replies.ts';
 import {answerToReview, everything} from '../../contracts/api-reviews.ts';
-import {startApiServer, type ApiReply, type ApiRequest} from '../../contracts/api-server.ts';
-import {
-	clusterContract,
-	contested,
-	servedGroups,
-	sessionNamespace,
-} from '../../contracts/cluster.ts';
+import {startApiServer} from '../../contracts/api-server.ts';
+import type {ApiReply, ApiRequest} from '../../contracts/api-types.ts';
+import {clusterContract, contested, servedGroups, sessionNamespace} from '../../contracts/cluster.ts';
 import {reach} from './reach.ts';
 
 /** What 1.37.2 answers to an apply: the object with what is wanted, and a conflict where another writer holds it. */

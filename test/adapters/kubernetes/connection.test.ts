@@ -1,15 +1,10 @@
 import net, {type AddressInfo} from 'node:net';
 import process from 'node:process';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Traced} from '../../../source/adapters/kubernetes/connect-options.ts';
 import type {Connection} from '../../../source/adapters/kubernetes/connection.ts';
-import {startApiServer, type ApiServer, type ApiServerOptions} from '../../contracts/api-server.ts';
+import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
+import type {ApiServerOptions} from '../../contracts/api-types.ts';
 import {reach} from './reach.ts';
 import {temporaryFolder} from './temporary-folder.ts';
 

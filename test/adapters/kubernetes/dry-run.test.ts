@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ApplyAnswer} from '../../../source/ports/cluster.ts';
 import {failure, json} from '../../contracts/api-replies.ts';
-import type {ApiReply} from '../../contracts/api-server.ts';
+import type {ApiReply} from '../../contracts/api-types.ts';
 import {serving} from './serve.ts';
 
 const never = new AbortController().signal;

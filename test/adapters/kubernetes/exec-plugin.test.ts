@@ -1,14 +1,8 @@
 import {existsSync, readFileSync} from 'node:fs';
 import process from 'node:process';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
-import {askExecPlugin} from '../../../source/adapters/kubernetes/exec-plugin.ts';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Credential} from '../../../source/adapters/kubernetes/exec-credential.ts';
+import {askExecPlugin} from '../../../source/adapters/kubernetes/exec-plugin.ts';
 import type {ExecPlugin, KubeconfigCluster} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 import type {PluginTerminal} from '../../../source/adapters/kubernetes/run-plugin.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';

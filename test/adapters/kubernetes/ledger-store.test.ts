@@ -1,22 +1,12 @@
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Connection} from '../../../source/adapters/kubernetes/connection.ts';
 import {createKubernetesLedgerStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
 import {pageSize} from '../../../source/adapters/kubernetes/list-metadata.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
 import type {LedgerListing, LedgerScope} from '../../../source/ports/ledger-store.ts';
 import type {Step} from '../../../source/ports/step.ts';
-import {
-	startApiServer,
-	type ApiReply,
-	type ApiServer,
-	type ApiServerOptions,
-} from '../../contracts/api-server.ts';
+import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
+import type {ApiReply, ApiServerOptions} from '../../contracts/api-types.ts';
 import {reach} from './reach.ts';
 
 const never = new AbortController().signal;

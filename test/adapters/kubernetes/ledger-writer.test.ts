@@ -1,8 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import {createKubernetesLedgerStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
 import {createKubernetesLedgerWriter} from '../../../source/adapters/kubernetes/ledger-writer.ts';
-import {startApiServer, type ApiServerOptions} from '../../contracts/api-server.ts';
 import {failure} from '../../contracts/api-replies.ts';
+import {startApiServer} from '../../contracts/api-server.ts';
+import type {ApiServerOptions} from '../../contracts/api-types.ts';
 import {heldObjects} from '../../contracts/ledger-store.ts';
 import {ledgerWriterContract} from '../../contracts/ledger-writer.ts';
 import {reach} from './reach.ts';

@@ -9,7 +9,8 @@ import {afterEach, beforeEach, describe, expect, it, onTestFinished} from 'vites
 import type {SessionOptions} from '../../../source/ports/session-options.ts';
 import type {Session} from '../../../source/ports/session.ts';
 import {composed} from '../../build/session-options.ts';
-import {startApiServer, type ApiServer, type ApiServerOptions} from '../../contracts/api-server.ts';
+import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
+import type {ApiServerOptions} from '../../contracts/api-types.ts';
 import {drain} from '../../scenarios/drain.ts';
 import {issue, type Issued} from './certificates.ts';
 import {startHttpProxy, startSocksProxy} from './proxies.ts';

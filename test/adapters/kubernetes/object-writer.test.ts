@@ -2,11 +2,12 @@ import {describe, expect, it} from 'vitest';
 import {createKubernetesCluster} from '../../../source/adapters/kubernetes/cluster.ts';
 import {createKinds} from '../../../source/adapters/kubernetes/kinds.ts';
 import {createKubernetesObjectWriter} from '../../../source/adapters/kubernetes/object-writer.ts';
-import {type JsonPatch, applyJsonPatch} from '../../../source/core/object/json-patch.ts';
+import {applyJsonPatch, type JsonPatch} from '../../../source/core/object/json-patch.ts';
 import {changeOf} from '../../../source/core/plan/writes/object-patch.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {failure} from '../../contracts/api-replies.ts';
-import {startApiServer, type ApiObject, type ApiServerOptions} from '../../contracts/api-server.ts';
+import {startApiServer} from '../../contracts/api-server.ts';
+import type {ApiObject, ApiServerOptions} from '../../contracts/api-types.ts';
 import {objectWriterContract} from '../../contracts/object-writer.ts';
 import {reach} from './reach.ts';
 

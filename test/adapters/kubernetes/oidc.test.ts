@@ -2,13 +2,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import https from 'node:https';
 import type {AddressInfo} from 'node:net';
 import path from 'node:path';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseKubeconfig, type AuthProvider} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 import {askOidc} from '../../../source/adapters/kubernetes/oidc.ts';
 import {issue} from './certificates.ts';

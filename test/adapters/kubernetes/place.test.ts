@@ -1,11 +1,5 @@
 import path from 'node:path';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {kubeconfigSource} from '../../../source/adapters/kubernetes/kubeconfig-files.ts';
 import {resolvePlace, type KubernetesPlace, type PlaceFlags} from '../../../source/adapters/kubernetes/place.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';

@@ -1,10 +1,4 @@
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Connection} from '../../../source/adapters/kubernetes/connection.ts';
 import type {KubeconfigCluster, KubeconfigUser} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';

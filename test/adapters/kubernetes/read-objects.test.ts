@@ -3,7 +3,8 @@ import type {ObjectName} from '../../../source/core/manifest/address.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
 import type {LiveAnswer} from '../../../source/ports/cluster.ts';
 import {failure, json} from '../../contracts/api-replies.ts';
-import type {ApiServer, ApiServerOptions} from '../../contracts/api-server.ts';
+import type {ApiServer} from '../../contracts/api-server.ts';
+import type {ApiServerOptions} from '../../contracts/api-types.ts';
 import {serving, type Serving} from './serve.ts';
 
 const never = new AbortController().signal;

@@ -1,10 +1,4 @@
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
 import {issue} from './certificates.ts';
 import {reach} from './reach.ts';

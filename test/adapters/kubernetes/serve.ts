@@ -2,7 +2,8 @@ import {afterEach} from 'vitest';
 import {createKubernetesCluster} from '../../../source/adapters/kubernetes/cluster.ts';
 import type {ConnectOptions} from '../../../source/adapters/kubernetes/connect-options.ts';
 import type {Cluster} from '../../../source/ports/cluster.ts';
-import {startApiServer, type ApiServer, type ApiServerOptions} from '../../contracts/api-server.ts';
+import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
+import type {ApiServerOptions} from '../../contracts/api-types.ts';
 import {reach} from './reach.ts';
 
 export type Serving = {readonly server: ApiServer; readonly cluster: Cluster};

@@ -1,15 +1,9 @@
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import {build} from 'esbuild';
-import {
-	afterAll,
-	beforeAll,
-	describe,
-	expect,
-	it,
-} from 'vitest';
-import type {connect as sourceConnect} from '../../../source/adapters/kubernetes/connection.ts';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {slimKubernetesClient} from '../../../scripts/slim-kubernetes-client.ts';
+import type {connect as sourceConnect} from '../../../source/adapters/kubernetes/connection.ts';
 import {startApiServer} from '../../contracts/api-server.ts';
 import {issue} from './certificates.ts';
 import {startSocksProxy} from './proxies.ts';

@@ -1,16 +1,10 @@
 import {execFile} from 'node:child_process';
+import https from 'node:https';
+import type {AddressInfo} from 'node:net';
 import path from 'node:path';
 import process from 'node:process';
 import type {TLSSocket} from 'node:tls';
-import https from 'node:https';
-import type {AddressInfo} from 'node:net';
-import {
-	afterAll,
-	beforeAll,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Answer} from '../../../source/adapters/kubernetes/answer.ts';
 import type {KubeconfigCluster, KubeconfigUser} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';

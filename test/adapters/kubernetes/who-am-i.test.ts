@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {failure, json} from '../../contracts/api-replies.ts';
-import type {ApiReply, ApiRequest} from '../../contracts/api-types.ts';
 import {answerToReview} from '../../contracts/api-reviews.ts';
+import type {ApiReply, ApiRequest} from '../../contracts/api-types.ts';
 import {serving} from './serve.ts';
 
 const never = new AbortController().signal;

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {createMemoryWorld} from '../../../source/adapters/memory/world.ts';
 import {createRunningClock} from '../../../source/adapters/memory/running-clock.ts';
+import {createMemoryWorld} from '../../../source/adapters/memory/world.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
 import {recorded} from './recorded.ts';

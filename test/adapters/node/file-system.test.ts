@@ -1,26 +1,11 @@
-import {
-	chmod,
-	mkdir,
-	mkdtemp,
-	readdir,
-	readFile,
-	rm,
-	symlink,
-	writeFile,
-} from 'node:fs/promises';
+import {chmod, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {
-	afterEach,
-	beforeEach,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {createFileSystem} from '../../../source/adapters/node/file-system.ts';
 import {stateFolder} from '../../../source/adapters/node/state-folder.ts';
-import type {JournalEntry} from '../../../source/ports/file-system.ts';
+import type {JournalEntry} from '../../../source/core/journal/journal-text.ts';
 import {modeOf} from '../mode-of.ts';
 
 let home: string;

@@ -3,13 +3,7 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {
-	afterAll,
-	beforeAll,
-	describe,
-	expect,
-	it,
-} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {readInput} from '../../../source/adapters/node/read-input.ts';
 
 let folder: string;

@@ -4,12 +4,14 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {leaksIn, plantedReleaseJson, plantedSecrets} from '../../plant/secrets.ts';
+import {leaksIn} from '../../plant/leaks.ts';
+import {plantedReleaseJson} from '../../plant/release.ts';
+import {plantedSecrets} from '../../plant/values.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
 import {releaseText, secretOf} from '../records.ts';
 
-const scenarios = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'scenarios');
+const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 
 const {file, remove} = createFolder();
 afterAll(remove);

@@ -5,7 +5,7 @@ import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
 
-const scenarios = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'scenarios');
+const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 
 const folder = createFolder();
 afterAll(folder.remove);

@@ -2,7 +2,8 @@ import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stripControl} from '../../../source/core/text/sanitise.ts';
 import {messages} from '../../core/explain/messages.ts';
-import {leaksIn, plantedDescription, plantedOutput} from '../../plant/secrets.ts';
+import {leaksIn} from '../../plant/leaks.ts';
+import {plantedDescription, plantedOutput} from '../../plant/manifest.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
 

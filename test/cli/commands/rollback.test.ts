@@ -3,12 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {runEvery} from '../../../source/cli/every-command.ts';
 import {ok} from '../../../source/core/problem/problem.ts';
 import type {Session} from '../../../source/ports/session.ts';
-import {
-	configMaps,
-	marks,
-	objectOf,
-	type Told,
-} from '../../core/plan/release.ts';
+import {configMaps, marks, objectOf, type Told} from '../../core/plan/release.ts';
 import {ledgerOf, worldOf, type RollbackWorld} from '../../use-cases/rollback-world.ts';
 import {cli as cliOn} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';

@@ -1,14 +1,15 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {leaksIn, plantedOutput} from '../../plant/secrets.ts';
+import {leaksIn} from '../../plant/leaks.ts';
+import {plantedOutput} from '../../plant/manifest.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
 
 const {folder, file, remove} = createFolder();
 afterAll(remove);
 
-const scenario = (name: string): string => path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'scenarios', name);
+const scenario = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/scenarios', name);
 
 const printed = (name: string): string => {
 	const {refused} = JSON.parse(readFileSync(path.join(scenario(name), 'expected.json'), 'utf8')) as {readonly refused: ReadonlyArray<{readonly stderr: string}>};

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {words, type Shown} from '../../../source/core/text/shown.ts';
 import {bullets, code, inline, markdownTable} from '../../../source/cli/output/markdown.ts';
+import {words, type Shown} from '../../../source/core/text/shown.ts';
 
 const told = (text: string): Shown => text as Shown;
 

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {cell, table} from '../../../source/cli/output/table.ts';
-import {widthOf} from '../../../source/core/text/width.ts';
 import {words, type Shown} from '../../../source/core/text/shown.ts';
+import {widthOf} from '../../../source/core/text/width.ts';
 
 const head = [
 	{title: words('NAME'), align: 'left', least: 6},

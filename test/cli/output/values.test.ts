@@ -1,10 +1,10 @@
 import {describe, expect, it} from 'vitest';
 import {paint, wantsColour} from '../../../source/cli/output/colour.ts';
+import {createOutput} from '../../../source/cli/output/output.ts';
 import {revealed} from '../../../source/cli/output/reveal.ts';
 import {printJson, shownJson} from '../../../source/cli/output/shown-json.ts';
 import {statusTone, statusWord} from '../../../source/cli/output/status.ts';
 import {utcTime} from '../../../source/cli/output/time.ts';
-import {createOutput} from '../../../source/cli/output/output.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {words, type Shown} from '../../../source/core/text/shown.ts';
 import {createHost} from '../host.ts';

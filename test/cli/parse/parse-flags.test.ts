@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {optionalChoice, valued, yes} from '../../../source/core/command/flags.ts';
 import {globalFlags, outputFlag} from '../../../source/cli/parse/global-flags.ts';
 import {parseFlags, splitCommand} from '../../../source/cli/parse/parse-flags.ts';
+import {optionalChoice, valued, yes} from '../../../source/core/command/flags.ts';
 
 const known = [...globalFlags, outputFlag(['table', 'json']), yes('no-hooks', 'no hooks'), valued('acknowledge CODE', 'list', 'lift a stop'), optionalChoice('wait', ['watcher', 'legacy'], 'watcher', 'how to wait')];
 const commands = ['list', 'history', 'show'];

@@ -4,7 +4,7 @@ import path from 'node:path';
 import {inject} from 'vitest';
 import {endOfLog, eventsSince} from '../harness/audit-log.ts';
 import {startCluster} from '../harness/start.ts';
-import {openTrial, type Major, type Trial, chart} from '../harness/trial.ts';
+import {chart, openTrial, type Major, type Trial} from '../harness/trial.ts';
 
 export type Name = 'one' | 'two';
 

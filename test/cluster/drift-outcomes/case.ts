@@ -1,7 +1,7 @@
-import {isMapping} from '../../../source/core/record/json-kinds.ts';
 import {valueAt} from '../../../source/core/drift/fields/steps.ts';
 import type {FieldPath} from '../../../source/core/drift/path.ts';
 import type {ChangeWord} from '../../../source/core/drift/types.ts';
+import {isMapping} from '../../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {Trial} from '../harness/trial.ts';
 import type {Edit} from './editor.ts';

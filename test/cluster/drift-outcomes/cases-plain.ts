@@ -1,14 +1,7 @@
 /** ConfigMaps, Secrets and whole objects: every way in which a field or an object comes to differ. */
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {apply} from '../harness/trial.ts';
-import {
-	acted,
-	edited,
-	look,
-	object,
-	type Case,
-	type Document,
-} from './case.ts';
+import {acted, edited, look, object, type Case, type Document} from './case.ts';
 
 type Parts = Readonly<Record<string, JsonValue>>;
 

@@ -2,10 +2,10 @@
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import {openTrial, type Major, type Trial} from '../harness/trial.ts';
-import type {Programs} from '../harness/tools.ts';
 import {isMapping} from '../../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
+import type {Programs} from '../harness/tool-list.ts';
+import {openTrial, type Major, type Trial} from '../harness/trial.ts';
 import type {Case, Document} from './case.ts';
 
 /** How a release is made and how it is written next. */

@@ -5,7 +5,7 @@ import {execa} from 'execa';
 import type {Tool} from './tool-list.ts';
 
 /** The folder of the Go modules that pin the programs. */
-export const modulesFolder = path.join(import.meta.dirname, '..', 'tools');
+export const modulesFolder = path.join(import.meta.dirname, '../tools');
 
 /** A Go that is older than the pins ask for fetches the one that they name; distributions turn that off, and 1.21 is the first that can. */
 const goEnvironment = (): NodeJS.ProcessEnv => ({GOTOOLCHAIN: 'auto', ...process.env, GOFLAGS: '-buildvcs=false', CGO_ENABLED: '0'});

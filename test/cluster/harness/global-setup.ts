@@ -3,7 +3,8 @@ import process from 'node:process';
 import type {TestProject} from 'vitest/node';
 import {buildBundle} from '../../cli/bundle.ts';
 import {startCluster} from './start.ts';
-import {clientTools, ensureTools, type Programs} from './tools.ts';
+import type {Programs} from './tool-list.ts';
+import {clientTools, ensureTools} from './tools.ts';
 
 export type ProvidedCluster = {
 	readonly programs: Programs;

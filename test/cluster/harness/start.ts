@@ -5,12 +5,7 @@ Flags and traps were found by trying: the API server makes its own serving certi
 */
 import {spawn} from 'node:child_process';
 import {generateKeyPairSync, randomBytes} from 'node:crypto';
-import {
-	mkdir,
-	mkdtemp,
-	readFile,
-	writeFile,
-} from 'node:fs/promises';
+import {mkdir, mkdtemp, readFile, writeFile} from 'node:fs/promises';
 import https from 'node:https';
 import {createServer} from 'node:net';
 import os from 'node:os';
@@ -19,7 +14,7 @@ import process from 'node:process';
 import {makeClients} from './clients.ts';
 import {frugal} from './frugal.ts';
 import {kwokConfiguration, simulatedNode} from './stages.ts';
-import type {Programs} from './tools.ts';
+import type {Programs} from './tool-list.ts';
 
 /** Who the tests may be: `admin` may all, `reader` and `nobody` only what a test's own roles give them. */
 const identities = {admin: 'system:masters', reader: 'readers', nobody: 'nobodies'} as const;

@@ -3,7 +3,7 @@ Holds the cluster's processes: it starts what it is told on standard input and e
 
 The tests' process may crash or be killed; then its end of the pipe closes, and nothing of the cluster stays behind. Helms that the tests have under way end with it. It runs in a session of its own, so that Ctrl-C reaches the tests first.
 */
-import {type ChildProcess, spawn} from 'node:child_process';
+import {spawn, type ChildProcess} from 'node:child_process';
 import {openSync} from 'node:fs';
 import {rm} from 'node:fs/promises';
 import process from 'node:process';

@@ -8,8 +8,6 @@ import {execa} from 'execa';
 import {buildTool, modulesFolder, requireGo} from './build-tool.ts';
 import {tools, type Programs, type Tool, type ToolId} from './tool-list.ts';
 
-export type {Programs} from './tool-list.ts';
-
 const cacheRoot = (): string => path.join(process.env['XDG_CACHE_HOME'] ?? path.join(os.homedir(), '.cache'), 'helm-triage', 'cluster');
 
 const isProgram = async (file: string): Promise<boolean> => access(file, constants.X_OK).then(() => true).catch(() => false);

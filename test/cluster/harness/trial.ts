@@ -8,7 +8,7 @@ import process from 'node:process';
 import {execa} from 'execa';
 import {noteClient, ownFolder} from './clients.ts';
 import {frugal} from './frugal.ts';
-import type {Programs} from './tools.ts';
+import type {Programs} from './tool-list.ts';
 
 export type Major = 3 | 4;
 export const majors: readonly Major[] = [3, 4];
@@ -129,7 +129,7 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 };
 
 /** The folder of a chart of ours. */
-export const chart = (name: string): string => path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'charts', name);
+export const chart = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/charts', name);
 
 /** Applies objects as kubectl does. */
 export const apply = async (trial: Trial, ...objects: unknown[]): Promise<void> => {

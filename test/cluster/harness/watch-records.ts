@@ -1,6 +1,6 @@
 import {spawn} from 'node:child_process';
-import {gunzipSync} from 'node:zlib';
 import process from 'node:process';
+import {gunzipSync} from 'node:zlib';
 import type {Trial} from './trial.ts';
 
 /** One write of a record as the API server saw it. */

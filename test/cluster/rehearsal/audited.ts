@@ -1,6 +1,6 @@
 /** What Helm created, deleted and wrote, by the API server's own audit log. */
-import type {ServedKind} from '../../../source/ports/cluster.ts';
 import {addressOf, groupOf} from '../../../source/core/manifest/address.ts';
+import type {ServedKind} from '../../../source/ports/cluster.ts';
 import {eventsSince, type AuditEvent} from '../harness/audit-log.ts';
 
 /** Addresses of the objects that were created and deleted, in order; those of Helm's own records are left out. */

@@ -1,10 +1,10 @@
 /** Rehearses a rollback by the product, lets the real Helm do it, and compares what was said with what came of it. */
 import process from 'node:process';
-import {sameValue} from '../../../source/core/record/same-value.ts';
 import {acknowledgeable} from '../../../source/core/plan/stops/stop.ts';
-import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
 import type {RollbackPlan} from '../../../source/core/plan/types.ts';
+import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
 import {isMapping} from '../../../source/core/record/json-kinds.ts';
+import {sameValue} from '../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {Session} from '../../../source/ports/session.ts';
 import {rehearseRollback} from '../../../source/use-cases/rehearse-rollback.ts';

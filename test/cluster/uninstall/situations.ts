@@ -1,12 +1,6 @@
 /** Releases to take away, each with what the rehearsal must find. */
 import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
-import {
-	apply,
-	chart,
-	majors,
-	type Major,
-	type Trial,
-} from '../harness/trial.ts';
+import {apply, chart, majors, type Major, type Trial} from '../harness/trial.ts';
 import {applyOutside, defineWidgets, guard, restrict, volumesFor, widgets} from '../incidents/around.ts';
 
 export type Situation = {

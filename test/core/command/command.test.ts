@@ -1,15 +1,7 @@
 import {execFileSync} from 'node:child_process';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {
-	quoteCommand,
-	recoverCommand,
-	rollbackCommand,
-	takeAwayCommand,
-	uninstallCommand,
-	whyNoCommand,
-	whyNoOwnCommand,
-} from '../../../source/core/command/command.ts';
+import {quoteCommand, recoverCommand, rollbackCommand, takeAwayCommand, uninstallCommand, whyNoCommand, whyNoOwnCommand} from '../../../source/core/command/command.ts';
 import {builtInOf} from '../../../source/core/policy/policy.ts';
 import {helm3, helm4} from '../../build/facts.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import {stringify} from 'yaml';
 import {describe, expect, it} from 'vitest';
+import {stringify} from 'yaml';
 import {parseConfig} from '../../../source/core/config/parse.ts';
 import {shapes} from '../../../source/core/config/shapes.ts';
 import {noConfig} from '../../../source/core/config/types.ts';

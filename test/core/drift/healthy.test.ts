@@ -1,6 +1,6 @@
 /** Healthy recorded objects: none shows drift, and each stored value that is changed in the live object does. */
 import {describe, expect, it} from 'vitest';
-import {around, leavesToChange, isReported, withValue} from './mutations.ts';
+import {around, isReported, leavesToChange, withValue} from './mutations.ts';
 import {eachKind, healthyReleases} from './recorded.ts';
 import {compared, told} from './told.ts';
 

@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {
-	covers,
-	matchByKeys,
-	matchByPosition,
-	matchByValue,
-	matchInAnyOrder,
-	type Matches,
-} from '../../../source/core/drift/match-items.ts';
+import {covers, matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type Matches} from '../../../source/core/drift/match-items.ts';
 
 const pairs = (matches: Matches | null): ReadonlyArray<readonly [number | null, number | null]> | null => matches?.matches.map(({stored, live}) => [stored, live] as const) ?? null;
 

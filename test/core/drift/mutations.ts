@@ -1,7 +1,5 @@
 /** Changes of single values of live objects, and whether a comparison reports them. */
 import {textOf, type Comparison} from '../../../source/core/drift/compare.ts';
-import {sameValue} from '../../../source/core/record/same-value.ts';
-import {isList, isMapping} from '../../../source/core/record/json-kinds.ts';
 import {readManagedFields} from '../../../source/core/drift/fields/managed-fields.ts';
 import {valueAt} from '../../../source/core/drift/fields/steps.ts';
 import type {Surroundings} from '../../../source/core/drift/fold.ts';
@@ -10,6 +8,8 @@ import {isAround, printPath, type FieldPath, type Segment} from '../../../source
 import {provenLists} from '../../../source/core/drift/proven-lists.ts';
 import {groupOf} from '../../../source/core/manifest/address.ts';
 import {quantityOf} from '../../../source/core/quantity/quantity.ts';
+import {isList, isMapping} from '../../../source/core/record/json-kinds.ts';
+import {sameValue} from '../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {Recorded} from './recorded.ts';
 

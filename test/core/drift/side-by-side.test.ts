@@ -3,8 +3,8 @@ import {parse} from 'yaml';
 import {sideBySide} from '../../../source/core/drift/side-by-side.ts';
 import type {Change} from '../../../source/core/drift/types.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
-import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
+import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 
 const redactor = createRedactor(new Uint8Array(32));
 const unknown = {outcome: 'unknown', reason: ''} as const;

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {summarise} from '../../../source/core/drift/summary.ts';
-import {tellCounts, tellDrift, tellReady, tellSummary} from '../../../source/core/drift/tell.ts';
 import {driftBlock, healthRank, liveBlock, toldFirst} from '../../../source/core/drift/tell-block.ts';
+import {tellCounts, tellDrift, tellReady, tellSummary} from '../../../source/core/drift/tell.ts';
 import type {DriftReport, ObjectDrift} from '../../../source/core/drift/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 

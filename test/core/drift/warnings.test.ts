@@ -1,12 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../../source/core/drift/fields/managed-fields.ts';
-import {
-	duplicateWarnings,
-	isHeldByOthers,
-	leftWarning,
-	objectWarnings,
-	refusedWarnings,
-} from '../../../source/core/drift/warnings.ts';
+import {duplicateWarnings, isHeldByOthers, leftWarning, objectWarnings, refusedWarnings} from '../../../source/core/drift/warnings.ts';
 
 describe('duplicateWarnings', () => {
 	it('names the list and the item, and says which of two env values counts', () => {

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {fragments} from '../../../source/core/explain/fragments.ts';
 import {explainLog} from '../../../source/core/explain/explain-log.ts';
+import {fragments} from '../../../source/core/explain/fragments.ts';
 import {situations} from '../../build/situations.ts';
 import {messages, namesOf, nearMisses} from './messages.ts';
 

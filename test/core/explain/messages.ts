@@ -5,7 +5,7 @@ import type {ExplainFinding, Names} from '../../../source/core/explain/types.ts'
 /** One message with what must be read out of it. `form` says whose message it has the form of. */
 export type Message = Names & Pick<ExplainFinding, 'row' | 'alternatives'> & {readonly form: string; readonly text: string};
 
-const folder = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'errors');
+const folder = path.join(import.meta.dirname, '../../../fixtures/errors');
 
 const read = (name: string): unknown => JSON.parse(readFileSync(path.join(folder, name), 'utf8'));
 

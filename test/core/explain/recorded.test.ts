@@ -6,7 +6,7 @@ import {explainLog} from '../../../source/core/explain/explain-log.ts';
 import {decodeInput} from '../../../source/core/record/decode-input.ts';
 import type {Release} from '../../../source/core/record/types.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'scenarios');
+const folder = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 
 const releasesOf = (scenario: string): readonly Release[] => {
 	const file = path.join(folder, scenario, 'records.yaml');

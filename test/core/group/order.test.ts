@@ -1,12 +1,7 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {circles} from '../../../source/core/config/circles.ts';
-import {
-	dependentsOf,
-	needsOf,
-	noDependencies,
-	type Dependencies,
-} from '../../../source/core/group/dependencies.ts';
+import {dependentsOf, needsOf, noDependencies, type Dependencies} from '../../../source/core/group/dependencies.ts';
 import {orderOf} from '../../../source/core/group/order.ts';
 
 const shop: Dependencies = new Map([

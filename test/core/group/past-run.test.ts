@@ -1,10 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {
-	alreadyAt,
-	alreadyGone,
-	chosenBefore,
-	stillCounts,
-} from '../../../source/core/group/already.ts';
+import {alreadyAt, alreadyGone, chosenBefore, stillCounts} from '../../../source/core/group/already.ts';
 import {journalAction, journalWords, lastRunOf, type PastMember} from '../../../source/core/group/past-run.ts';
 import type {JournalEntry} from '../../../source/core/journal/journal-text.ts';
 import {historyOf} from '../plan/release.ts';

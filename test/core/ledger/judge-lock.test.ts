@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {effectiveTimeout} from '../../../source/core/ledger/effective-timeout.ts';
-import {judgeLock, secondsToStale, type LockInput} from '../../../source/core/ledger/judge-lock.ts';
+import {judgeLock, secondsToStale} from '../../../source/core/ledger/judge-lock.ts';
+import type {LockInput} from '../../../source/core/ledger/lock-input.ts';
 import {noSigns, type LockSigns} from '../../../source/core/ledger/lock-signs.ts';
 import {at, buildHistory, buildUnread, historyOf, start} from '../../build/record.ts';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {lastRevision} from '../../../source/core/ledger/believed.ts';
-import {readHistory} from '../../../source/core/ledger/read-history.ts';
-import {judgeLock} from '../../../source/core/ledger/judge-lock.ts';
 import {groupReleases} from '../../../source/core/ledger/group-releases.ts';
-import {recommendRevision} from '../../../source/core/runbook/recommend.ts';
+import {judgeLock} from '../../../source/core/ledger/judge-lock.ts';
+import {readHistory} from '../../../source/core/ledger/read-history.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
+import {recommendRevision} from '../../../source/core/runbook/recommend.ts';
 import {at, buildHistory, buildRecord, buildUnread, historyOf, type RecordInput} from '../../build/record.ts';
 import {recordsOf} from '../../build/recording.ts';
 

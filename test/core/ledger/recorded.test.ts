@@ -6,8 +6,8 @@ import {groupReleases} from '../../../source/core/ledger/group-releases.ts';
 import type {AnomalyCode, History, LedgerRecord, ReleaseRow} from '../../../source/core/ledger/types.ts';
 import {readObjects} from '../../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
-import {triage} from '../../../source/core/runbook/triage.ts';
 import {ownersOf} from '../../../source/core/runbook/owners.ts';
+import {triage} from '../../../source/core/runbook/triage.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {historyOf, start} from '../../build/record.ts';
 

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {isLegalEnd} from '../../../source/core/ledger/legal-end.ts';
-import {reachable, startOf, transitions} from '../../../source/core/ledger/transitions.ts';
 import {statuses} from '../../../source/core/ledger/status.ts';
+import {reachable, startOf, transitions} from '../../../source/core/ledger/transitions.ts';
 
 describe('the table of transitions', () => {
 	it('reaches every status that Helm writes', () => {

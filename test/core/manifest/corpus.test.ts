@@ -5,7 +5,7 @@ import {describe, expect, it} from 'vitest';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 import type {ManifestDocument} from '../../../source/core/manifest/types.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'manifests');
+const folder = path.join(import.meta.dirname, '../../../fixtures/manifests');
 const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8');
 const table = read('SOURCES.md').matchAll(/^\| `(?<file>[^`]+)` \| (?<count>\d+) \|/gmv).map(({groups}) => [groups!['file']!, Number(groups!['count'])] as const).toArray();
 

@@ -7,7 +7,7 @@ import {chunks} from '../../../source/core/manifest/chunks.ts';
 import {readYaml} from '../../../source/core/manifest/read-yaml.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'manifests');
+const folder = path.join(import.meta.dirname, '../../../fixtures/manifests');
 const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8');
 
 /** A text, and the JSON that Helm's reader made of it; without JSON it refused the text. */

@@ -1,12 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {
-	applyJsonPatch,
-	keysIn,
-	pointerOf,
-	valueAtPointer,
-	type JsonPatchOperation,
-} from '../../../source/core/object/json-patch.ts';
+import {applyJsonPatch, keysIn, pointerOf, valueAtPointer, type JsonPatchOperation} from '../../../source/core/object/json-patch.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 describe('a JSON pointer', () => {

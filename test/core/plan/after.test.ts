@@ -7,13 +7,7 @@ import {movedCluster, movedPlan, movedRecords} from '../../../source/core/plan/m
 import type {RollbackOutcome} from '../../../source/core/plan/outcome.ts';
 import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
 import {endedMeanwhile, lateWrites, ourRevision, rewritten, strangersAfter, strangersAtFirstWrite, type SeenRecord} from '../../../source/core/plan/strangers.ts';
-import {
-	configMaps,
-	factsOf,
-	historyOf,
-	liveAt,
-	type Told,
-} from './release.ts';
+import {configMaps, factsOf, historyOf, liveAt, type Told} from './release.ts';
 
 const stuck: readonly Told[] = [
 	{revision: 1, status: 'deployed'},

@@ -5,14 +5,7 @@ import type {RollbackPlan} from '../../../source/core/plan/types.ts';
 import {known, type Known} from '../../../source/core/problem/known.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {policyOf} from '../../build/policy.ts';
-import {
-	type Changes,
-	configMaps,
-	factsOf,
-	historyOf,
-	hookOf,
-	objectOf,
-} from './release.ts';
+import {configMaps, factsOf, historyOf, hookOf, objectOf, type Changes} from './release.ts';
 
 const address = 'Job.batch/shop/migrate';
 

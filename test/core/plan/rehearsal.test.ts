@@ -1,26 +1,17 @@
 /** What a rehearsal says of objects that are there: fields, refusals, autoscalers, images, records that go. */
 import {describe, expect, it} from 'vitest';
 import {printPath} from '../../../source/core/drift/path.ts';
-import {builtIn, flagsOf} from '../../../source/core/policy/policy.ts';
-import {refusalByServer} from '../../../source/core/plan/rehearsal/refusal.ts';
 import {prunedRecords} from '../../../source/core/plan/rehearsal/prunes.ts';
+import {refusalByServer} from '../../../source/core/plan/rehearsal/refusal.ts';
 import type {TriedWrite} from '../../../source/core/plan/rehearsal/tried.ts';
-import {tellPolicy} from '../../../source/core/plan/tell-policy.ts';
 import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
+import {tellPolicy} from '../../../source/core/plan/tell-policy.ts';
 import type {PlannedObject, RollbackPlan} from '../../../source/core/plan/types.ts';
+import {builtIn, flagsOf} from '../../../source/core/policy/policy.ts';
 import {known} from '../../../source/core/problem/known.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {policyOf} from '../../build/policy.ts';
-import {
-	configMaps,
-	factsOf,
-	historyOf,
-	hookOf,
-	liveAt,
-	objectOf,
-	type Changes,
-	type Told,
-} from './release.ts';
+import {configMaps, factsOf, historyOf, hookOf, liveAt, objectOf, type Changes, type Told} from './release.ts';
 
 const deployment = (replicas: number, image = 'registry.example.test/web:1'): string => objectOf('apps/v1', 'Deployment', 'web', `spec:\n  replicas: ${replicas}\n  selector: {matchLabels: {app: web}}\n  template:\n    metadata: {labels: {app: web}}\n    spec: {containers: [{name: web, image: "${image}"}]}\n`);
 

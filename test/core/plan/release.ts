@@ -1,6 +1,7 @@
 /** Small releases for tests of plans: what a person would write down of a history, made into real records and read back. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
+import {noSurroundings} from '../../../source/core/drift/fold.ts';
 import {judgeLock} from '../../../source/core/ledger/judge-lock.ts';
 import {readHistory} from '../../../source/core/ledger/read-history.ts';
 import type {History} from '../../../source/core/ledger/types.ts';
@@ -8,12 +9,11 @@ import {splitManifest} from '../../../source/core/manifest/split.ts';
 import type {StoredRecord} from '../../../source/core/object/stored-object.ts';
 import {revisionOf, type RollbackFacts} from '../../../source/core/plan/facts.ts';
 import {isRollbackHook} from '../../../source/core/plan/hooks.ts';
-import {noSurroundings} from '../../../source/core/drift/fold.ts';
 import {builtInProtection} from '../../../source/core/plan/protected.ts';
 import {noPolicies} from '../../../source/core/policy/types.ts';
 import {known, notAsked, type Known} from '../../../source/core/problem/known.ts';
-import type {JsonValue} from '../../../source/core/record/types.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
+import type {JsonValue} from '../../../source/core/record/types.ts';
 import {policyOf} from '../../build/policy.ts';
 
 /** One revision as it is told; what is left out is what Helm would have written. */

@@ -3,18 +3,7 @@ import {matchesDigest} from '../../../source/core/plan/digest.ts';
 import {isProtected} from '../../../source/core/plan/protected.ts';
 import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
 import type {Plan} from '../../../source/core/plan/types.ts';
-import {
-	absentAt,
-	configMaps,
-	factsOf,
-	historyOf,
-	hookOf,
-	liveAt,
-	marks,
-	objectOf,
-	type Changes,
-	type Told,
-} from './release.ts';
+import {absentAt, configMaps, factsOf, historyOf, hookOf, liveAt, marks, objectOf, type Changes, type Told} from './release.ts';
 
 const told: readonly Told[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},

@@ -5,17 +5,7 @@ import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
 import {acknowledgeable, stopCodes} from '../../../source/core/plan/stops/stop.ts';
 import type {Plan} from '../../../source/core/plan/types.ts';
 import {known, notAsked} from '../../../source/core/problem/known.ts';
-import {
-	absentAt,
-	configMaps,
-	factsOf,
-	historyOf,
-	hookOf,
-	liveAt,
-	objectOf,
-	type Changes,
-	type Told,
-} from './release.ts';
+import {absentAt, configMaps, factsOf, historyOf, hookOf, liveAt, objectOf, type Changes, type Told} from './release.ts';
 
 const stuck: readonly Told[] = [
 	{revision: 1, status: 'superseded'},

@@ -1,11 +1,11 @@
 /** Which of several places settles a setting, and what the plan says of where it is from. */
 import {describe, expect, it} from 'vitest';
-import {parseConfig} from '../../../source/core/config/parse.ts';
-import {policyValues, settingsOf, type Policy, type PolicyFlags, type PolicyOperation} from '../../../source/core/policy/policy.ts';
-import {tellPolicy} from '../../../source/core/plan/tell-policy.ts';
 import {circles} from '../../../source/core/config/circles.ts';
+import {parseConfig} from '../../../source/core/config/parse.ts';
+import {tellPolicy} from '../../../source/core/plan/tell-policy.ts';
 import {inOrder} from '../../../source/core/policy/inherit.ts';
 import {policyFor, settlesAny, type PolicyRelease} from '../../../source/core/policy/policy-for.ts';
+import {policyValues, settingsOf, type Policy, type PolicyFlags, type PolicyOperation} from '../../../source/core/policy/policy.ts';
 import {tellSource} from '../../../source/core/policy/tell-source.ts';
 import type {ReleasePolicies} from '../../../source/core/policy/types.ts';
 

@@ -7,7 +7,7 @@ import {decodeInput} from '../../../source/core/record/decode-input.ts';
 import type {DecodedRecord} from '../../../source/core/record/types.ts';
 import {limits} from './make.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'records');
+const folder = path.join(import.meta.dirname, '../../../fixtures/records');
 
 type Text = string | null;
 type Facts = readonly [object: string, name: Text, namespace: Text, version: number | null, status: Text, chart: Text, documents: number, hooks: number, bytes: number];

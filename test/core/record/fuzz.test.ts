@@ -11,7 +11,7 @@ import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import {encodeRelease} from '../../../source/core/record/encode.ts';
 import {limits} from './make.ts';
 
-const folder = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'records');
+const folder = path.join(import.meta.dirname, '../../../fixtures/records');
 
 const records = readdirSync(folder).flatMap(file => readObjects(readFileSync(path.join(folder, file), 'utf8'), file).records).filter(record => decodeRecord(record, limits).ok);
 

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
+import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 import type {Redactor} from '../../../source/core/redact/redactor.ts';
-import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
 
 const make = (): Redactor => createRedactor(new Uint8Array(32));
 

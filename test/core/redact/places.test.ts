@@ -1,8 +1,8 @@
 import {Buffer} from 'node:buffer';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {isReference} from '../../../source/core/redact/plain-values.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
+import {isReference} from '../../../source/core/redact/plain-values.ts';
 
 /** Ways to write a password down, each with the quoting of its notation. */
 const places: Readonly<Record<string, (secret: string) => string>> = {

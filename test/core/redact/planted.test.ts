@@ -1,8 +1,11 @@
 import {beforeAll, describe, expect, it} from 'vitest';
-import type {JsonValue} from '../../../source/core/record/types.ts';
 import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
+import type {JsonValue} from '../../../source/core/record/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
-import {leaksIn, plantedOutput, plantedRelease, plantedReleaseJson, plantedSecrets} from '../../plant/secrets.ts';
+import {leaksIn} from '../../plant/leaks.ts';
+import {plantedOutput} from '../../plant/manifest.ts';
+import {plantedRelease, plantedReleaseJson} from '../../plant/release.ts';
+import {plantedSecrets} from '../../plant/values.ts';
 
 const redactor = createRedactor(new Uint8Array(32));
 const {manifest, hooks, notes, description, config, chartValues, json} = plantedRelease;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
-import {plantedManifest} from '../../plant/secrets.ts';
+import {plantedManifest} from '../../plant/manifest.ts';
 
 const redactor = createRedactor(new Uint8Array(32));
 redactor.learn('c0rrect-Horse-9');

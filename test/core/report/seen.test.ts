@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {leftToDo} from '../../../source/core/report/report.ts';
 import {actsOf} from '../../../source/core/report/acts.ts';
+import {leftToDo} from '../../../source/core/report/report.ts';
 import {readSeen, seenText, type Seen} from '../../../source/core/report/seen.ts';
 
 const seen: Seen = {

@@ -6,18 +6,7 @@ import type {Facts, Finding, Triage} from '../../../source/core/runbook/types.ts
 import {buildFacts} from '../../build/facts.ts';
 import {buildLive} from '../../build/live.ts';
 import {buildHistory, type RecordInput} from '../../build/record.ts';
-import {
-	discovered,
-	gone,
-	held,
-	left,
-	marked,
-	other,
-	owned,
-	ownership,
-	rights,
-	someRights,
-} from './live-cases.ts';
+import {discovered, gone, held, left, marked, other, owned, ownership, rights, someRights} from './live-cases.ts';
 
 const rowsOf = ({findings}: Triage): readonly string[] => findings.map(({row}) => row);
 const cutUpgrade: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];

@@ -1,8 +1,8 @@
 /** Locks by what was seen of their client, of live objects and of the cluster: what is told, and which way out is best. */
 import {describe, expect, it} from 'vitest';
 import type {ObjectDrift} from '../../../source/core/drift/types.ts';
-import {splitManifest} from '../../../source/core/manifest/split.ts';
 import type {Runner} from '../../../source/core/lock/types.ts';
+import {splitManifest} from '../../../source/core/manifest/split.ts';
 import {known} from '../../../source/core/problem/known.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {pendingRollback} from '../../../source/core/runbook/rows/pending-rollback.ts';

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {lostInWords} from '../../../source/core/runbook/lost-words.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
+import {lostInWords} from '../../../source/core/runbook/lost-words.ts';
 
 const told = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string => lostInWords({path, before, after: after === undefined ? null : {value: after}}, 3, 4);
 

@@ -1,9 +1,9 @@
 /** Several things at once: the first finding is the cause, and what only follows from it is left out. */
 import {describe, expect, it} from 'vitest';
+import type {Owner} from '../../../source/core/ownership/types.ts';
 import {symptoms} from '../../../source/core/runbook/precedence.ts';
 import {rows} from '../../../source/core/runbook/rows.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
-import type {Owner} from '../../../source/core/ownership/types.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {buildLive} from '../../build/live.ts';
 import {buildLog} from '../../build/log.ts';

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {recommendRevision} from '../../../source/core/runbook/recommend.ts';
-import {buildHistory, buildUnread, buildRecord, historyOf, type RecordInput} from '../../build/record.ts';
+import {buildHistory, buildRecord, buildUnread, historyOf, type RecordInput} from '../../build/record.ts';
 
 const target = (...inputs: readonly RecordInput[]): ReturnType<typeof recommendRevision> => recommendRevision(buildHistory(...inputs));
 

@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
+import {known, notAsked} from '../../../source/core/problem/known.ts';
 import {liveInWords} from '../../../source/core/runbook/live-words.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import type {Facts, Triage} from '../../../source/core/runbook/types.ts';
 import {buildFacts, helm3} from '../../build/facts.ts';
 import {buildLive} from '../../build/live.ts';
 import {at, buildHistory, buildRecord, historyOf, type RecordInput} from '../../build/record.ts';
-import {known, notAsked} from '../../../source/core/problem/known.ts';
 
 const of = (inputs: readonly RecordInput[], over: Parameters<typeof buildFacts>[1] = {}): Triage => triage(buildFacts(buildHistory(...inputs), over));
 const rowsOf = ({findings}: Triage): readonly string[] => findings.map(({row}) => row);

@@ -8,8 +8,8 @@ import {buildLive, buildObject, forbidden, liveOf} from '../../build/live.ts';
 import {buildLog} from '../../build/log.ts';
 import {at, buildHistory, buildRecord, buildUnread, historyOf, type RecordInput} from '../../build/record.ts';
 import {situations} from '../../build/situations.ts';
-import {discovered, gone, other, owned, ownership} from './live-cases.ts';
 import {ledgerCases} from './ledger-cases.ts';
+import {discovered, gone, other, owned, ownership} from './live-cases.ts';
 import {upgradeCases} from './upgrade-cases.ts';
 
 type Over = Parameters<typeof buildFacts>[1];

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
+import type {JsonValue} from '../../../source/core/record/types.ts';
 import {fullQuotas} from '../../../source/core/surroundings/full-quotas.ts';
 import {namespaceState} from '../../../source/core/surroundings/namespace-state.ts';
 import {askedWebhooks, hasReadyEndpoint, type WrittenKind} from '../../../source/core/surroundings/webhooks.ts';
-import type {JsonValue} from '../../../source/core/record/types.ts';
 
 type Part = Readonly<Record<string, JsonValue>>;
 

@@ -1,20 +1,12 @@
 import {render} from 'ink-testing-library';
 import {describe, expect, it} from 'vitest';
-import {type Shown, words} from '../../../source/core/text/shown.ts';
+import {words, type Shown} from '../../../source/core/text/shown.ts';
 import {headerLine, type HeaderModel} from '../../../source/tui/components/header.ts';
 import {hintsLine} from '../../../source/tui/components/hints.ts';
 import {inputLine} from '../../../source/tui/components/input-line.ts';
 import {Line} from '../../../source/tui/components/line.tsx';
 import {Lines} from '../../../source/tui/components/lines.tsx';
-import {
-	cutPieces,
-	gap,
-	line,
-	type LineSpec,
-	piece,
-	piecesWidth,
-	spread,
-} from '../../../source/tui/components/piece.ts';
+import {cutPieces, gap, line, piece, piecesWidth, spread, type LineSpec} from '../../../source/tui/components/piece.ts';
 import {pinnedLines} from '../../../source/tui/components/pinned.ts';
 import {fitQualified} from '../../../source/tui/components/qualified.ts';
 import {tabsLine} from '../../../source/tui/components/tabs.ts';

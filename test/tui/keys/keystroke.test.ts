@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {type KeyFlags, splitKeystrokes} from '../../../source/tui/keys/keystroke.ts';
+import {splitKeystrokes, type KeyFlags} from '../../../source/tui/keys/keystroke.ts';
 
 const flagNames: ReadonlyArray<keyof KeyFlags> = [
 	'upArrow', 'downArrow', 'leftArrow', 'rightArrow', 'pageDown', 'pageUp', 'home', 'end', 'return', 'escape', 'ctrl', 'shift', 'tab', 'backspace', 'delete', 'meta',

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {fail, ok} from '../../../source/core/problem/problem.ts';
 import type {Verb} from '../../../source/tui/keys/table.ts';
 import {bindingsInForce} from '../../../source/tui/root/bindings.ts';
-import {initialRoot, type RootState, topScreen} from '../../../source/tui/root/state.ts';
+import {initialRoot, topScreen, type RootState} from '../../../source/tui/root/state.ts';
 import {update} from '../../../source/tui/root/update.ts';
 import type {Command, EffectEvent} from '../../../source/tui/state/effect.ts';
 import type {Ground} from '../../../source/tui/state/surroundings.ts';

@@ -9,9 +9,9 @@ import type {UseTable} from '../../../source/tui/runtime/runner.ts';
 import {openChannel, type RemoteFunction} from '../../../source/tui/runtime/thread-channel.ts';
 import {usesOf} from '../../../source/tui/runtime/uses.ts';
 import {startWorker} from '../../../source/tui/runtime/worker-thread.ts';
-import {valueOf} from '../../scenarios/value-of.ts';
 import {sessionOptions} from '../../build/session-options.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
+import {valueOf} from '../../scenarios/value-of.ts';
 
 const {signal} = new AbortController();
 

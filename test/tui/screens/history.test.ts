@@ -3,7 +3,7 @@ import {noConfig} from '../../../source/core/config/types.ts';
 import {fail, ok} from '../../../source/core/problem/problem.ts';
 import type {Act} from '../../../source/core/report/acts.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
-import {type HistoryModel, selectHistory} from '../../../source/tui/screens/release/history/model.ts';
+import {selectHistory, type HistoryModel} from '../../../source/tui/screens/release/history/model.ts';
 import {selectRelease} from '../../../source/tui/screens/release/model.ts';
 import {chosenRevision, initialRelease, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';

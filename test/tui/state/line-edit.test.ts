@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {
-	aroundCaret,
-	edit,
-	emptyLine,
-	lineOf,
-	type LineEdit,
-	paste,
-} from '../../../source/tui/state/line-edit.ts';
+import {aroundCaret, edit, emptyLine, lineOf, paste, type LineEdit} from '../../../source/tui/state/line-edit.ts';
 
 const key = (name: string) => ({name, text: null});
 const letters = (text: string) => Array.from(text, letter => ({name: letter, text: letter}));

@@ -1,13 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {
-	emptyPane,
-	readOn,
-	search,
-	selectPane,
-	showNext,
-	withLines,
-	withText,
-} from '../../../source/tui/state/text-pane.ts';
+import {emptyPane, readOn, search, selectPane, showNext, withLines, withText} from '../../../source/tui/state/text-pane.ts';
 
 const room = {height: 10, columns: 40};
 

@@ -1,6 +1,4 @@
 import {readManagedFields} from '../../../core/drift/fields/managed-fields.ts';
-import {sameValue} from '../../../core/record/same-value.ts';
-import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import {valueAt} from '../../../core/drift/fields/steps.ts';
 import type {ManagedEntry} from '../../../core/drift/fields/types.ts';
 import {asServed} from '../../../core/drift/next/as-served.ts';
@@ -8,17 +6,12 @@ import {isOwn} from '../../../core/drift/next/claims.ts';
 import {conflictsOf, type Conflict} from '../../../core/drift/next/conflicts.ts';
 import type {PlannedWrite, WriteContext} from '../../../core/drift/next/types.ts';
 import type {FieldPath} from '../../../core/drift/path.ts';
+import {isList, isMapping} from '../../../core/record/json-kinds.ts';
+import {sameValue} from '../../../core/record/same-value.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import {groundOf, mappingAt, sendable} from './ground.ts';
 import {merged} from './merge.ts';
-import {
-	fieldsOf,
-	fieldsV1Of,
-	isEntryOf,
-	isHeldBy,
-	withoutFields,
-	type RawEntry,
-} from './ownership.ts';
+import {fieldsOf, fieldsV1Of, isEntryOf, isHeldBy, withoutFields, type RawEntry} from './ownership.ts';
 import {unwantedPart, without} from './remove.ts';
 
 export type Apply = {
@@ -34,7 +27,7 @@ export type Apply = {
 	readonly time: string;
 };
 
-export type Applied = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly conflicts: readonly Conflict[]};
+type Applied = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly conflicts: readonly Conflict[]};
 
 export const helm = 'helm';
 

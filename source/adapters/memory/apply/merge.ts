@@ -1,21 +1,16 @@
-import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import type {ManagedEntry} from '../../../core/drift/fields/types.ts';
 import {noSurroundings, type FoldContext} from '../../../core/drift/fold.ts';
 import {folds} from '../../../core/drift/folds/folds.ts';
-import {
-	matchByKeys,
-	matchByPosition,
-	matchByValue,
-	type Matches,
-} from '../../../core/drift/match-items.ts';
+import {matchByKeys, matchByPosition, matchByValue, type Matches} from '../../../core/drift/match-items.ts';
 import {isPiece, listFormOf} from '../../../core/drift/merge-keys.ts';
 import type {FieldPath, Segment} from '../../../core/drift/path.ts';
 import type {RawChange} from '../../../core/drift/types.ts';
+import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import {at, type KindGround, type Mapping} from './ground.ts';
 
 /** The live and desired values, with the schema and field managers that determine how they merge. */
-export type Merge = {
+type Merge = {
 	readonly have: JsonValue;
 	readonly want: JsonValue;
 	readonly ground: KindGround;

@@ -1,12 +1,12 @@
-import {textAt} from '../../../core/object/api-value.ts';
 import {heldPaths, readFieldsV1} from '../../../core/drift/fields/fields-v1.ts';
-import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import type {ManagedEntry} from '../../../core/drift/fields/types.ts';
-import {isHolder} from '../../../core/drift/next/claims.ts';
 import {leavesOf} from '../../../core/drift/leaves.ts';
 import {isPiece, listFormOf} from '../../../core/drift/merge-keys.ts';
+import {isHolder} from '../../../core/drift/next/claims.ts';
 import type {FieldPath, Segment} from '../../../core/drift/path.ts';
 import type {Ground} from '../../../core/drift/walk.ts';
+import {textAt} from '../../../core/object/api-value.ts';
+import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import type {Mapping} from './ground.ts';
 

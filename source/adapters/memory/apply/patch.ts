@@ -1,33 +1,17 @@
-import {readManagedFields} from '../../../core/drift/fields/managed-fields.ts';
-import {sameValue} from '../../../core/record/same-value.ts';
-import {isMapping} from '../../../core/record/json-kinds.ts';
-import {valueAt} from '../../../core/drift/fields/steps.ts';
 import {heldPaths, readFieldsV1} from '../../../core/drift/fields/fields-v1.ts';
+import {readManagedFields} from '../../../core/drift/fields/managed-fields.ts';
+import {valueAt} from '../../../core/drift/fields/steps.ts';
 import {leavesOf} from '../../../core/drift/leaves.ts';
 import {asServed} from '../../../core/drift/next/as-served.ts';
 import {isTyped} from '../../../core/drift/next/typed.ts';
 import type {FieldPath} from '../../../core/drift/path.ts';
+import {isMapping} from '../../../core/record/json-kinds.ts';
+import {sameValue} from '../../../core/record/same-value.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
-import {
-	helm,
-	isGone,
-	rawEntries,
-	wentAway,
-	withEntries,
-} from './apply.ts';
-import {
-	at,
-	groundOf,
-	sendable,
-	type KindGround,
-} from './ground.ts';
+import {helm, isGone, rawEntries, wentAway, withEntries} from './apply.ts';
+import {at, groundOf, sendable, type KindGround} from './ground.ts';
 import {merged} from './merge.ts';
-import {
-	fieldsOf,
-	fieldsV1Of,
-	isEntryOf,
-	withoutFields,
-} from './ownership.ts';
+import {fieldsOf, fieldsV1Of, isEntryOf, withoutFields} from './ownership.ts';
 import {unwantedPart, without} from './remove.ts';
 
 export type Patch = {

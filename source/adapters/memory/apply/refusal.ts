@@ -1,14 +1,14 @@
-import {sameValue} from '../../../core/record/same-value.ts';
 import {valueAt} from '../../../core/drift/fields/steps.ts';
+import {leavesOf} from '../../../core/drift/leaves.ts';
 import {asServed} from '../../../core/drift/next/as-served.ts';
 import {sealedChange} from '../../../core/drift/next/refused-immutable.ts';
 import {requestRefusal} from '../../../core/drift/next/refused-requests.ts';
 import {ruleRefusal} from '../../../core/drift/next/refused-rules.ts';
 import {unionRefusal} from '../../../core/drift/next/refused-unions.ts';
 import {isTyped} from '../../../core/drift/next/typed.ts';
-import {leavesOf} from '../../../core/drift/leaves.ts';
 import {printPath, type FieldPath} from '../../../core/drift/path.ts';
-import {type ObjectName, groupOf} from '../../../core/manifest/address.ts';
+import {groupOf, type ObjectName} from '../../../core/manifest/address.ts';
+import {sameValue} from '../../../core/record/same-value.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import {groundOf} from './ground.ts';
 

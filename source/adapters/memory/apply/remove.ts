@@ -1,6 +1,6 @@
-import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import {stepInto, valueAt} from '../../../core/drift/fields/steps.ts';
 import type {FieldPath} from '../../../core/drift/path.ts';
+import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 
 const isEmpty = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;

@@ -7,7 +7,7 @@ import {releaseWords} from '../../output/release.ts';
 import {toldLines} from '../../output/told.ts';
 
 /** `all` includes ignored differences and fields added by other field managers. */
-export type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
+type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
 
 /**
  * Formats drift as a diff of stored (`-`) and live (`+`) values. Each field lists its manager and the effect of the

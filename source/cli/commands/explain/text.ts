@@ -1,5 +1,5 @@
-import type {RuleId} from '../../../core/explain/rule-id.ts';
 import type {ExplainedLog} from '../../../core/explain/explain-log.ts';
+import type {RuleId} from '../../../core/explain/rule-id.ts';
 import type {ExplainFinding} from '../../../core/explain/types.ts';
 import {rows} from '../../../core/runbook/rows.ts';
 import type {Row, Severity} from '../../../core/runbook/types.ts';

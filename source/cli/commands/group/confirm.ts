@@ -1,6 +1,6 @@
 import {getGroupSupport} from '../../../actions/registry.ts';
-import type {GroupPlan} from '../../../core/group/types.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
+import type {GroupPlan} from '../../../core/group/types.ts';
 import {matchesDigest, shortestDigest} from '../../../core/plan/digest.ts';
 import {standingReasons} from '../../../core/plan/reasons.ts';
 import {fail, ok, type Problem, type Result} from '../../../core/problem/problem.ts';

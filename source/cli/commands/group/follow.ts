@@ -1,5 +1,5 @@
-import {leftIn} from '../../../core/group/group-plan.ts';
 import {memberWords} from '../../../core/group/ending.ts';
+import {leftIn} from '../../../core/group/group-plan.ts';
 import type {GroupOutcome, MemberOutcome} from '../../../core/group/types.ts';
 import type {Result} from '../../../core/problem/problem.ts';
 import {shown, words} from '../../../core/text/shown.ts';
@@ -7,7 +7,7 @@ import type {Step, Steps} from '../../../ports/step.ts';
 import type {Context} from '../../command.ts';
 
 /** `last` is the most recent partial outcome, which is available even if the run failed. */
-export type Followed = {readonly result: Result<GroupOutcome>; readonly last: GroupOutcome | null};
+type Followed = {readonly result: Result<GroupOutcome>; readonly last: GroupOutcome | null};
 
 const runningIn = (outcome: GroupOutcome | null): MemberOutcome | null => outcome?.members.find(({state}) => state === 'running') ?? null;
 

@@ -1,11 +1,11 @@
 import {getAction, getGroupSupport} from '../../../actions/registry.ts';
-import {capitalised} from '../../../core/plan/capitalised.ts';
 import {describeMemberPlan, groupFacts} from '../../../core/group/ending.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
+import {capitalised} from '../../../core/plan/capitalised.ts';
 import {shortestDigest} from '../../../core/plan/digest.ts';
-import type {StopReason} from '../../../core/plan/types.ts';
 import {standingReasons} from '../../../core/plan/reasons.ts';
+import type {StopReason} from '../../../core/plan/types.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
 import {joinShown, repeatShown, shown, sliceShown, words, type Shown} from '../../../core/text/shown.ts';
 import {indent, wrap} from '../../../core/text/wrap.ts';

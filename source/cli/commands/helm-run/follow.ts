@@ -8,7 +8,7 @@ import type {Context} from '../../command.ts';
 import {historiesText} from '../plan/histories.ts';
 
 /** `last` is the most recent partial outcome, which is available even if the run failed. */
-export type Executed = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
+type Executed = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
 
 /** Forwards progress steps and passes each partial outcome to `onOutcome`. */
 async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutcome) => Promise<void>): Steps<ActionOutcome> {

@@ -1,6 +1,6 @@
+import type {JournalEntry} from '../../../core/journal/journal-text.ts';
 import {actEnd, actsOf} from '../../../core/report/acts.ts';
 import {joinShown, words, type Shown} from '../../../core/text/shown.ts';
-import type {JournalEntry} from '../../../ports/file-system.ts';
 import type {Output} from '../../output/output.ts';
 import type {ShownJson} from '../../output/shown-json.ts';
 import {cell, table} from '../../output/table.ts';

@@ -31,7 +31,7 @@ const wide: readonly Column[] = [
  * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
  * from, in epoch milliseconds.
  */
-export type ListView = {readonly isWide: boolean; readonly now: Now; readonly today: number; readonly output: Output};
+type ListView = {readonly isWide: boolean; readonly now: Now; readonly today: number; readonly output: Output};
 
 /** Times are shown as ages on a terminal and as RFC 3339 otherwise. Unknown values are shown as `·`. */
 export const listTable = async (rows: readonly ReleaseRow[], {isWide, now, today, output}: ListView): Promise<Shown> => table(

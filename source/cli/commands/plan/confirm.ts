@@ -1,7 +1,7 @@
 import {contextToConfirm} from '../../../core/plan/context-to-confirm.ts';
 import {matchesDigest, shortestDigest} from '../../../core/plan/digest.ts';
-import {acknowledgeable, stopCodes} from '../../../core/plan/stops/stop.ts';
 import {ownersToName} from '../../../core/plan/owners-to-name.ts';
+import {acknowledgeable, stopCodes} from '../../../core/plan/stops/stop.ts';
 import type {Plan} from '../../../core/plan/types.ts';
 import {fail, ok, type Result} from '../../../core/problem/problem.ts';
 import {shown} from '../../../core/text/shown.ts';
@@ -41,7 +41,7 @@ export const readConfirmation = ({flags}: Pick<Context, 'flags'>): Result<Confir
 };
 
 /** Parses `--acknowledge`. Errors: `usage` if a blocker code is unknown or cannot be acknowledged. */
-export const readAcknowledged = ({flags}: Pick<Context, 'flags'>): Result<readonly string[]> => {
+const readAcknowledged = ({flags}: Pick<Context, 'flags'>): Result<readonly string[]> => {
 	const given = flags.list('acknowledge');
 	const liftable: readonly string[] = [...acknowledgeable];
 	const wrong = given.find(code => !liftable.includes(code));

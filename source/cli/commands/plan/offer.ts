@@ -1,5 +1,5 @@
-import type {Redactor} from '../../../core/redact/redactor.ts';
 import {ok, type ExitCode, type Problem, type Result} from '../../../core/problem/problem.ts';
+import type {Redactor} from '../../../core/redact/redactor.ts';
 import type {Shown} from '../../../core/text/shown.ts';
 import type {Session} from '../../../ports/session.ts';
 import type {Steps} from '../../../ports/step.ts';
@@ -23,7 +23,7 @@ export type Offering<P> = {
 };
 
 /** The steps that build a plan, and the flags that confirm it. */
-export type Offered<P> = Pick<Said, 'confirmation' | 'dryRun'> & {readonly rehearsal: Steps<P>};
+type Offered<P> = Pick<Said, 'confirmation' | 'dryRun'> & {readonly rehearsal: Steps<P>};
 
 /** `outcome` is null if the plan was not run. */
 type Printed<P> = {readonly plan: P; readonly outcome: ShownJson};

@@ -1,16 +1,10 @@
 import {quoteCommand} from '../../../core/command/command.ts';
-import {
-	settingsOf,
-	type Policy,
-	type PolicyName,
-	type PolicyOperation,
-	type Setting,
-} from '../../../core/policy/policy.ts';
-import {operationOf} from '../../../core/plan/tell-policy.ts';
+import {printPath} from '../../../core/drift/path.ts';
 import {redactedChange} from '../../../core/plan/tell-change.ts';
 import {redactedPlan} from '../../../core/plan/tell-objects.ts';
+import {operationOf} from '../../../core/plan/tell-policy.ts';
 import type {Plan, PlannedObject, PlannedPatch, PlanStep, StopReason} from '../../../core/plan/types.ts';
-import {printPath} from '../../../core/drift/path.ts';
+import {settingsOf, type Policy, type PolicyName, type PolicyOperation, type Setting} from '../../../core/policy/policy.ts';
 import {tellSource} from '../../../core/policy/tell-source.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';

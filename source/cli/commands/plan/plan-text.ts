@@ -1,10 +1,10 @@
 import {quoteCommand} from '../../../core/command/command.ts';
 import {shortestDigest} from '../../../core/plan/digest.ts';
+import {tellManifestChange} from '../../../core/plan/tell-change.ts';
 import {tellFields, tellPlanned} from '../../../core/plan/tell-objects.ts';
+import {tellPolicy} from '../../../core/plan/tell-policy.ts';
 import type {Plan, PlannedObject, PlannedPatch, PlanStep, StopReason} from '../../../core/plan/types.ts';
 import type {Policy} from '../../../core/policy/policy.ts';
-import {tellManifestChange} from '../../../core/plan/tell-change.ts';
-import {tellPolicy} from '../../../core/plan/tell-policy.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
 import {joinShown, repeatShown, shown, sliceShown, words, type Shown} from '../../../core/text/shown.ts';
 import {indent, wrap} from '../../../core/text/wrap.ts';

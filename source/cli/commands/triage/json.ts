@@ -1,10 +1,10 @@
-import type {Finding, Option, Triage} from '../../../core/runbook/types.ts';
 import type {TeamNote, TeamNotes} from '../../../core/runbook/team-note.ts';
+import type {Finding, Option, Triage} from '../../../core/runbook/types.ts';
 import {words} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
 import {releaseJson} from '../../output/release.ts';
-import {teamJson} from '../../output/team-note.ts';
 import type {ShownJson} from '../../output/shown-json.ts';
+import {teamJson} from '../../output/team-note.ts';
 import {lockJson} from '../history/json.ts';
 import {matchJson, targetJson} from './match.ts';
 

@@ -1,12 +1,13 @@
+import type {Confidence} from '../../../core/explain/confidence.ts';
 import {liveInWords} from '../../../core/runbook/live-words.ts';
-import type {Confidence, Finding, Option, Severity, Triage} from '../../../core/runbook/types.ts';
 import type {TeamNotes} from '../../../core/runbook/team-note.ts';
+import type {Finding, Option, Severity, Triage} from '../../../core/runbook/types.ts';
 import {joinShown, repeatShown, shown, words, type Shown} from '../../../core/text/shown.ts';
 import {indent, wrap} from '../../../core/text/wrap.ts';
 import {paint, type Tone} from '../../output/colour.ts';
 import type {Output} from '../../output/output.ts';
-import {teamText} from '../../output/team-note.ts';
 import {releaseWords} from '../../output/release.ts';
+import {teamText} from '../../output/team-note.ts';
 import {matchLines, targetLines} from './match.ts';
 
 const confidences: Readonly<Record<Confidence, Shown>> = {certain: words('certain'), likely: words('likely'), 'cannot-tell': words('uncertain')};

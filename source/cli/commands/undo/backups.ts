@@ -1,7 +1,7 @@
 import type {ExitCode} from '../../../core/problem/problem.ts';
-import type {Context} from '../../command.ts';
 import {joinShown, shownNumber, words, type Shown} from '../../../core/text/shown.ts';
 import {describeBackups, type DescribedBackup} from '../../../use-cases/describe-backups.ts';
+import type {Context} from '../../command.ts';
 import type {Output} from '../../output/output.ts';
 import type {ShownJson} from '../../output/shown-json.ts';
 import {cell, table} from '../../output/table.ts';

@@ -1,11 +1,11 @@
 import type {RuleId} from '../../../core/explain/rule-id.ts';
 import type {ExitCode} from '../../../core/problem/problem.ts';
-import {shown} from '../../../core/text/shown.ts';
 import type {Triage} from '../../../core/runbook/types.ts';
+import {shown} from '../../../core/text/shown.ts';
 import {triageRelease} from '../../../use-cases/triage-release.ts';
 import type {Context} from '../../command.ts';
-import type {NamedRelease} from '../../parse/release-name.ts';
 import {releaseWords} from '../../output/release.ts';
+import type {NamedRelease} from '../../parse/release-name.ts';
 import {triageJson} from '../triage/json.ts';
 import {triageText} from '../triage/text.ts';
 

@@ -1,11 +1,5 @@
 import {clashes} from '../../policy/clashes.ts';
-import type {
-	NamedPolicy,
-	PolicyEntry,
-	PolicyMatch,
-	PolicyTree,
-	ReleasePolicies,
-} from '../../policy/types.ts';
+import type {NamedPolicy, PolicyEntry, PolicyMatch, PolicyTree, ReleasePolicies} from '../../policy/types.ts';
 import {suggest} from '../../text/suggest.ts';
 import {circleInWords, circles} from '../circles.ts';
 import {mostTold} from '../problem.ts';

@@ -1,4 +1,4 @@
-import {millisecondsOf, latest} from '../../ledger/times.ts';
+import {latest, millisecondsOf} from '../../ledger/times.ts';
 import type {FieldPath} from '../path.ts';
 import type {Blame} from '../types.ts';
 import type {ManagedEntry} from './types.ts';

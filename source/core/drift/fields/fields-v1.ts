@@ -1,16 +1,11 @@
+import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {FieldPath, Segment} from '../path.ts';
-import {isList, isMapping} from '../../record/json-kinds.ts';
-import {
-	identityOf,
-	keysIn,
-	namesOf,
-	type Keys,
-} from './item-keys.ts';
+import {identityOf, keysIn, namesOf, type Keys} from './item-keys.ts';
 import {isSameStep, stepInto} from './steps.ts';
 
 /** A node in a parsed `fieldsV1` tree. */
-export type FieldNode = {
+type FieldNode = {
 	/** Whether the field itself is owned, which means it has a `.` entry or no children. */
 	readonly held: boolean;
 	readonly fields: ReadonlyMap<string, FieldNode>;

@@ -1,6 +1,6 @@
-import type {JsonValue} from '../../record/types.ts';
 import {isMapping} from '../../record/json-kinds.ts';
 import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 
 /** The names and values of a list item's merge keys. */
 export type Keys = ReadonlyArray<readonly [name: string, value: JsonValue]>;

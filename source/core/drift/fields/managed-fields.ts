@@ -1,18 +1,10 @@
-import {textAt, filledTextAt} from '../../object/api-value.ts';
+import {filledTextAt, textAt} from '../../object/api-value.ts';
+import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {FieldPath} from '../path.ts';
-import {isList, isMapping} from '../../record/json-kinds.ts';
-import {
-	heldPaths,
-	isBranch,
-	noFields,
-	nodesAlong,
-	readFieldsV1,
-} from './fields-v1.ts';
+import {heldPaths, isBranch, nodesAlong, noFields, readFieldsV1} from './fields-v1.ts';
 import {valueAt} from './steps.ts';
 import type {ManagedEntry} from './types.ts';
-
-export type {ManagedEntry} from './types.ts';
 
 const entriesOf = (live: JsonValue): ReadonlyArray<Readonly<Record<string, JsonValue>>> => {
 	const entries = valueAt(live, ['metadata', 'managedFields'])?.value ?? null;

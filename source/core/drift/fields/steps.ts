@@ -1,7 +1,7 @@
-import type {JsonValue} from '../../record/types.ts';
-import type {FieldPath, Segment} from '../path.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
+import type {FieldPath, Segment} from '../path.ts';
 import {hasKeys, placeOfKeys, sameKeys} from './item-keys.ts';
 
 /** Returns the index of the list item that a segment selects, or -1. */

@@ -1,4 +1,4 @@
-export type WriterEntry = {readonly manager: string; readonly operation: string; readonly subresource: string | null};
+type WriterEntry = {readonly manager: string; readonly operation: string; readonly subresource: string | null};
 
 type Known = {
 	/** The field manager name. A trailing `*` makes it a prefix match. */

@@ -1,6 +1,6 @@
 import {isList, isMapping} from '../../record/json-kinds.ts';
-import type {Fold, FoldContext} from '../fold.ts';
 import type {JsonValue} from '../../record/types.ts';
+import type {Fold, FoldContext} from '../fold.ts';
 
 const aggregates = (role: JsonValue): boolean => {
 	const rule = isMapping(role) ? role['aggregationRule'] : undefined;

@@ -1,5 +1,5 @@
-import type {JsonValue} from '../../record/types.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {Fold, FoldContext} from '../fold.ts';
 import type {RawChange} from '../types.ts';

@@ -1,5 +1,5 @@
-import type {ManagedEntry} from '../fields/types.ts';
 import {valueAt} from '../fields/steps.ts';
+import type {ManagedEntry} from '../fields/types.ts';
 import type {Fold} from '../fold.ts';
 import {holdersOf} from './holders-of.ts';
 

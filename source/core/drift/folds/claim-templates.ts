@@ -1,6 +1,6 @@
-import type {JsonValue} from '../../record/types.ts';
-import {sameValue} from '../../record/same-value.ts';
 import {isMapping} from '../../record/json-kinds.ts';
+import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 import type {Fold} from '../fold.ts';
 
 const filledIn: Readonly<Record<string, JsonValue>> = {

@@ -1,7 +1,7 @@
 import {isList, isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import type {Fold} from '../fold.ts';
 import type {Segment} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {isLeftOut} from './shapes/is-empty.ts';
 import {placeOf} from './shapes/place-of.ts';
 

@@ -1,6 +1,6 @@
-import type {JsonValue} from '../../record/types.ts';
-import {sameValue} from '../../record/same-value.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
+import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {Fold, FoldContext} from '../fold.ts';
 

@@ -1,8 +1,8 @@
 import {isList, isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {Fold, FoldContext} from '../fold.ts';
 import type {RawChange} from '../types.ts';
-import type {JsonValue} from '../../record/types.ts';
 
 const tokenType = 'kubernetes.io/service-account-token';
 

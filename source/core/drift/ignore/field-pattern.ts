@@ -1,10 +1,10 @@
-import {placeAt} from '../fields/steps.ts';
-import type {Segment} from '../path.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
+import {placeAt} from '../fields/steps.ts';
+import type {Segment} from '../path.ts';
 
 /** A JSON Pointer token (a key or an index), or a selector that matches a list item by merge keys or by value. */
-export type PatternStep =
+type PatternStep =
 	| {readonly kind: 'token'; readonly text: string}
 	| {readonly kind: 'keys'; readonly keys: ReadonlyArray<readonly [name: string, value: string]>}
 	| {readonly kind: 'value'; readonly text: string};
@@ -15,7 +15,7 @@ type ItemStep = Exclude<PatternStep, {readonly kind: 'token'}>;
 export type FieldPattern = {readonly text: string; readonly steps: readonly PatternStep[]};
 
 /** On failure, `why` completes a sentence whose subject is the invalid pattern. */
-export type ReadPattern = {readonly ok: true; readonly value: FieldPattern} | {readonly ok: false; readonly why: string};
+type ReadPattern = {readonly ok: true; readonly value: FieldPattern} | {readonly ok: false; readonly why: string};
 
 const wrong = (why: string): ReadPattern => ({ok: false, why});
 

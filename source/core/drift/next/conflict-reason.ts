@@ -1,6 +1,6 @@
+import type {JsonValue} from '../../record/types.ts';
 import {isSameStep, valueAt} from '../fields/steps.ts';
 import {printPath, type FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {nameOf} from './claims.ts';
 import type {Conflict} from './conflicts.ts';
 

@@ -1,9 +1,9 @@
-import {sameValue} from '../../record/same-value.ts';
 import {isMapping} from '../../record/json-kinds.ts';
+import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {ManagedEntry} from '../fields/types.ts';
 import type {FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {isOwn} from './claims.ts';
 import type {PlannedWrite, WriteContext} from './types.ts';
 

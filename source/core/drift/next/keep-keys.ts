@@ -1,8 +1,8 @@
-import {covers} from '../../record/same-value.ts';
 import {isMapping} from '../../record/json-kinds.ts';
+import {covers} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {podSpecOf} from './pod-spec.ts';
 
 const isVolume = (wanted: JsonValue, path: FieldPath): boolean => {

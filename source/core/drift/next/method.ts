@@ -1,6 +1,6 @@
 import type {WriteMethod} from './types.ts';
 
-export type MethodFacts = {
+type MethodFacts = {
 	/** The major version of the Helm binary, or null if none was found. */
 	readonly major: number | null;
 	/** The latest revision's `apply_method`. Null for records written by Helm 3, which does not set it. */
@@ -12,7 +12,7 @@ export type MethodFacts = {
 };
 
 /** `migrates` is true if Helm first converts its client-side field ownership to server-side ownership. */
-export type PlannedMethod = {readonly method: WriteMethod | null; readonly migrates: boolean};
+type PlannedMethod = {readonly method: WriteMethod | null; readonly migrates: boolean};
 
 const methodOf = (major: number | null, recorded: string | null): WriteMethod | null => {
 	if (recorded !== 'ssa') {

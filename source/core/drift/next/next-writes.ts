@@ -1,8 +1,8 @@
 import {isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
 import type {Outcome, RawChange} from '../types.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {asServed} from './as-served.ts';
 import {createConflictReason} from './conflict-reason.ts';
 import {conflictsOf} from './conflicts.ts';

@@ -1,7 +1,7 @@
 import {isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 
 /** Returns null for kinds that have no Pod spec. */
 export const podSpecOf = (document: JsonValue): FieldPath | null => {

@@ -1,9 +1,9 @@
-import {sameValue} from '../../record/same-value.ts';
 import {fixedFieldsOf, type FixedFields} from '../../object/fixed-fields.ts';
 import {isMapping} from '../../record/json-kinds.ts';
+import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt, type Found} from '../fields/steps.ts';
 import {printPath, type FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 
 type KeyPath = readonly string[];
 

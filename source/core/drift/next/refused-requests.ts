@@ -1,8 +1,8 @@
+import {quantityOf} from '../../quantity/quantity.ts';
 import {isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt, type Found} from '../fields/steps.ts';
 import {printPath, type FieldPath} from '../path.ts';
-import {quantityOf} from '../../quantity/quantity.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {namedItems, podSpecOf} from './pod-spec.ts';
 
 const namesIn = (document: JsonValue, path: FieldPath): readonly string[] => {

@@ -1,8 +1,8 @@
+import {quantityOf} from '../../quantity/quantity.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {stepInto, valueAt, type Found} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import {quantityOf} from '../../quantity/quantity.ts';
-import type {JsonValue} from '../../record/types.ts';
 
 type After = (path: FieldPath) => Found;
 

@@ -1,7 +1,7 @@
 import {isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt, type Found} from '../fields/steps.ts';
 import {printPath, type FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 import {namedItems, podSpecOf} from './pod-spec.ts';
 
 /** Mutually exclusive fields and the path of their parent. */

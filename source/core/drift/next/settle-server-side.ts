@@ -4,13 +4,7 @@ import type {FieldPath} from '../path.ts';
 import {asServed} from './as-served.ts';
 import {isHolder, isOwn, isPiece, nameOf} from './claims.ts';
 import type {Settle, Write, WriteContext} from './types.ts';
-import {
-	has,
-	isSame,
-	nulledPart,
-	wantedAt,
-	wantedPart,
-} from './wanted.ts';
+import {has, isSame, nulledPart, wantedAt, wantedPart} from './wanted.ts';
 
 /** Server-side apply writes every manifest field, removes other fields that only Helm owns, and keeps the rest. */
 export const serverSide = (write: Write, context: WriteContext): Settle => {

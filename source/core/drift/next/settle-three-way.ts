@@ -3,13 +3,7 @@ import {valueAt} from '../fields/steps.ts';
 import {asServed} from './as-served.ts';
 import {keepsKeys} from './keep-keys.ts';
 import type {Settle, Write, WriteContext} from './types.ts';
-import {
-	has,
-	isSame,
-	nulledPart,
-	wantedAt,
-	wantedPart,
-} from './wanted.ts';
+import {has, isSame, nulledPart, wantedAt, wantedPart} from './wanted.ts';
 
 /**
  * Simulates the three-way strategic merge patch that Helm uses for built-in kinds. It writes every manifest field,

@@ -1,7 +1,7 @@
 import {isMapping} from '../../record/json-kinds.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt, type Found} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 import type {Settle, Write, WriteContext} from './types.ts';
 import {isSame, wantedAt} from './wanted.ts';
 

@@ -1,7 +1,7 @@
+import type {JsonValue} from '../../record/types.ts';
 import type {Found} from '../fields/steps.ts';
 import type {ManagedEntry} from '../fields/types.ts';
 import type {FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 
 /** Server-side apply or client-side apply. */
 export type WriteMethod = 'ssa' | 'csa';
@@ -41,7 +41,7 @@ export type WriteContext = {
 };
 
 /** A field's value after a successful apply, with an explanation. */
-export type Settled = {readonly after: Found; readonly reason: string};
+type Settled = {readonly after: Found; readonly reason: string};
 
 /** `revision` is the rollback target, or null for an upgrade. */
 export type Write = PlannedWrite & {readonly revision: number | null};

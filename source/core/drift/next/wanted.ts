@@ -1,7 +1,7 @@
 import {sameValue} from '../../record/same-value.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {valueAt, type Found} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {JsonValue} from '../../record/types.ts';
 
 /** Returns the prefix of `path` that the document explicitly sets to null, if any. */
 export const nulledPart = (document: JsonValue, path: FieldPath): FieldPath | null => {

@@ -1,9 +1,9 @@
+import {isKeptLive} from '../../object/resource-policy.ts';
+import type {JsonValue} from '../../record/types.ts';
 import {managedByLabel, releaseNameAnnotation, releaseNamespaceAnnotation} from '../desired.ts';
 import {valueAt} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
 import type {Outcome} from '../types.ts';
-import {isKeptLive} from '../../object/resource-policy.ts';
-import type {JsonValue} from '../../record/types.ts';
 import type {Write, WriteContext} from './types.ts';
 
 const marks: readonly FieldPath[] = [

@@ -1,5 +1,5 @@
 /** A conflicting field manager and the part of the error that lists its fields. */
-export type Conflict = {readonly manager: string; readonly text: string};
+type Conflict = {readonly manager: string; readonly text: string};
 
 const most = 50;
 

@@ -25,7 +25,7 @@ const take = (pattern: RegExp, text: string, at: number): RegExpExecArray | null
  * `.spec.template.spec.containers[name="api"].image`, `spec.ports[0].nodePort`,
  * `.metadata.annotations.example.com/key`. Returns null if it is invalid.
  */
-export const readPath = (rawPath: string): FieldPath | null => {
+const readPath = (rawPath: string): FieldPath | null => {
 	const text = rawPath.replace(/^\./v, '');
 	const path: Segment[] = [];
 	for (let at = 0; at < text.length;) {

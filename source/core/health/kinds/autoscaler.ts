@@ -1,6 +1,6 @@
 import {isApiObject, objectAt, textAt, type ApiObject} from '../../object/api-value.ts';
-import {conditionsIn, conditionsOf, countAt, hasStatus, statusOf, type Condition} from '../read.ts';
 import {counted} from '../../text/plural.ts';
+import {conditionsIn, conditionsOf, countAt, hasStatus, statusOf, type Condition} from '../read.ts';
 import {failed, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 

@@ -1,5 +1,5 @@
-import {conditionWith, conditionsOf, countAt, hasStatus, specOf, statusOf} from '../read.ts';
 import {counted} from '../../text/plural.ts';
+import {conditionsOf, conditionWith, countAt, hasStatus, specOf, statusOf} from '../read.ts';
 import {failed, joined, podsRefused, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 

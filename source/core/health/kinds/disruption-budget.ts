@@ -1,5 +1,5 @@
-import {conditionWith, countAt, statusOf} from '../read.ts';
 import {counted} from '../../text/plural.ts';
+import {conditionWith, countAt, statusOf} from '../read.ts';
 import {failed, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 

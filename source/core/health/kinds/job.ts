@@ -1,6 +1,6 @@
 import {textAt} from '../../object/api-value.ts';
-import {conditionWith, countAt, specOf, statusOf} from '../read.ts';
 import {counted} from '../../text/plural.ts';
+import {conditionWith, countAt, specOf, statusOf} from '../read.ts';
 import {failed, joined, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 

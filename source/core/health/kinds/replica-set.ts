@@ -1,5 +1,5 @@
-import {conditionWith, countAt, specOf, statusOf} from '../read.ts';
 import {counted} from '../../text/plural.ts';
+import {conditionWith, countAt, specOf, statusOf} from '../read.ts';
 import {podsRefused, progressing, ready, saying} from '../words.ts';
 import type {Judge} from './judge.ts';
 

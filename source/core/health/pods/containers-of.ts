@@ -41,4 +41,3 @@ export const containersOf = (pod: ApiObject, {list, statuses, title}: Role, even
 		};
 	});
 };
-

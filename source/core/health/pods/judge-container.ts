@@ -1,7 +1,7 @@
 import {filledTextAt, objectAt, textAt, type ApiObject} from '../../object/api-value.ts';
+import {counted} from '../../text/plural.ts';
 import type {EventRecord} from '../events.ts';
 import {countAt, timeAt} from '../read.ts';
-import {counted} from '../../text/plural.ts';
 import {joined, tidy} from '../words.ts';
 import {endingOf} from './ending.ts';
 import {imageReasons, imageTrouble} from './image-trouble.ts';

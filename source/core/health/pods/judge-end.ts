@@ -23,4 +23,3 @@ export const judgeEnd = (pod: ApiObject, cases: readonly ContainerCase[]): Troub
 		leftOver: isOfNode,
 	};
 };
-

@@ -1,7 +1,7 @@
 import type {Draft} from '../draft.ts';
 import type {Anomaly} from '../types.ts';
-import {lastHelmWrite} from '../writers.ts';
 import {capital, numbersOf, revisionsInWords} from '../words.ts';
+import {lastHelmWrite} from '../writers.ts';
 
 /**
  * Checks whether Helm's history pruning explains a gap directly after the oldest record.

@@ -1,5 +1,5 @@
-import type {Mismatch} from '../../record/types.ts';
 import {isHelm2} from '../../record/helm2.ts';
+import type {Mismatch} from '../../record/types.ts';
 import type {Draft} from '../draft.ts';
 import {placesApart} from '../elsewhere.ts';
 import type {Anomaly} from '../types.ts';

@@ -1,4 +1,4 @@
-import {type Mapping, isMapping} from '../../record/json-kinds.ts';
+import {isMapping, type Mapping} from '../../record/json-kinds.ts';
 import {eachAt, itemsAt, mappingAt, withKey} from './parts.ts';
 import {moved, type Convert} from './types.ts';
 

@@ -1,9 +1,9 @@
-import {groupOf} from '../address.ts';
-import {headOf} from '../head.ts';
-import {isList} from '../list-items.ts';
-import {editManifest, type Edited} from '../edit/edit-manifest.ts';
 import {isMapping, type Mapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
+import {groupOf} from '../address.ts';
+import {editManifest, type Edited} from '../edit/edit-manifest.ts';
+import {headOf} from '../head.ts';
+import {isList} from '../list-items.ts';
 import {successorOf, wasTakenAway, type KindVersion} from '../successors.ts';
 import {convertFields} from './convert-fields.ts';
 import type {FieldFlag} from './types.ts';
@@ -26,7 +26,7 @@ export type Move = KindVersion & {
 	readonly flags: readonly FieldFlag[];
 };
 
-export type MappedManifest =
+type MappedManifest =
 	| {readonly ok: true; readonly manifest: string; readonly moves: readonly Move[]}
 	| {readonly ok: false; readonly line: number; readonly moves: readonly Move[]};
 

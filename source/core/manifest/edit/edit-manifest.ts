@@ -1,12 +1,12 @@
-import {chunks, type Chunk} from '../chunks.ts';
 import type {JsonValue} from '../../record/types.ts';
+import {chunks, type Chunk} from '../chunks.ts';
 import {readDocument} from '../read-document.ts';
 import {rewriteYaml} from './rewrite-yaml.ts';
 
 /** Replaces or removes a document. Returning the original value leaves its text untouched. */
 export type Edited = {readonly keep: true; readonly value: JsonValue} | {readonly keep: false};
 
-export type EditedManifest =
+type EditedManifest =
 	| {readonly ok: true; readonly manifest: string}
 	/** The one-based line of a document that cannot be edited safely in place. */
 	| {readonly ok: false; readonly line: number};

@@ -1,6 +1,6 @@
 /** Edits values in YAML text while preserving key order, quoting, comments and whitespace. */
-import {sameValue} from '../../record/same-value.ts';
 import {isList, isMapping} from '../../record/json-kinds.ts';
+import {sameValue} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
 import {linesOf} from '../read-document.ts';
 import {readYaml} from '../read-yaml.ts';

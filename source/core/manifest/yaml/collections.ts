@@ -1,5 +1,5 @@
 import type {JsonValue} from '../../record/types.ts';
-import {notePlace, nothing, readScalar, type Composer, type Context, refuse} from './composer.ts';
+import {notePlace, nothing, readScalar, refuse, type Composer, type Context} from './composer.ts';
 import {keyText, merge, setKey, type Draft} from './mapping.ts';
 import type {ScalarType} from './resolve.ts';
 import type {TokenKind} from './scan.ts';

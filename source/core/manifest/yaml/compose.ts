@@ -132,7 +132,7 @@ const directives = (composer: Composer): void => {
 };
 
 /** A parsed document and the offset where its content starts. */
-export type Composed = {readonly value: JsonValue; readonly start: number; readonly composer: Composer};
+type Composed = {readonly value: JsonValue; readonly start: number; readonly composer: Composer};
 
 /** Parses only the first document, because Helm ignores everything after it. */
 export function composeDocument(scan: Scan, hasPlaces: boolean): Composed {

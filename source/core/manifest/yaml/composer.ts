@@ -8,9 +8,9 @@ export type Range = {readonly start: number; readonly end: number};
 /** The source ranges of each collection's entries, by key or index. */
 export type Places = ReadonlyMap<object, ReadonlyMap<string | number, Range>>;
 
-export type NodeType = ScalarType | 'sequence' | 'mapping' | 'merge';
+type NodeType = ScalarType | 'sequence' | 'mapping' | 'merge';
 
-export type Node = {
+type Node = {
 	type: NodeType;
 	/** The number of nodes that Helm's parser decodes, counting every alias expansion. */
 	size: number;

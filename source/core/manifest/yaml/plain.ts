@@ -25,7 +25,7 @@ const endOfRun = ({text, position, flow}: Scan): number => {
 export const fold = (first: string, rest: string): string => first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
 
 /** `folded` is null if no line break was skipped. `isTabbed` means that a tab was used as indentation. */
-export const skipGap = (scan: Scan, indent: number): {readonly folded: string | null; readonly isTabbed: boolean} => {
+const skipGap = (scan: Scan, indent: number): {readonly folded: string | null; readonly isTabbed: boolean} => {
 	let first = '';
 	let rest = '';
 	for (;;) {

@@ -6,7 +6,7 @@ import {readInteger} from './integer.ts';
 export type ScalarType = 'string' | 'integer' | 'big' | 'float' | 'boolean' | 'null';
 
 /** `digits` is set only for an integer that a JavaScript number may round, and holds its exact value. */
-export type Scalar = {readonly type: ScalarType; readonly value: string | number | boolean | null; readonly digits: string | null};
+type Scalar = {readonly type: ScalarType; readonly value: string | number | boolean | null; readonly digits: string | null};
 
 const scalar = (type: ScalarType, value: Scalar['value'], digits: string | null = null): Scalar => ({type, value, digits});
 

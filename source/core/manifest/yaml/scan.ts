@@ -27,7 +27,7 @@ export type TokenKind =
 	| 'scalar';
 
 /** A position that starts a mapping key if a colon follows. */
-export type MaybeKey = {
+type MaybeKey = {
 	open: boolean;
 	/** The token is at the indentation of its mapping, so it must be a key. */
 	readonly required: boolean;
@@ -50,7 +50,7 @@ export type Token = {
 	readonly key: MaybeKey | null;
 };
 
-export type YamlFault = {readonly message: string; readonly offset: number};
+type YamlFault = {readonly message: string; readonly offset: number};
 
 export type Scan = {
 	readonly text: string;

@@ -1,5 +1,5 @@
-import {code, isBlank, isBreak, isGap} from './characters.ts';
 import {scanBlockScalar} from './block-scalar.ts';
+import {code, isBlank, isBreak, isGap} from './characters.ts';
 import {isDocumentMark, scanPlain} from './plain.ts';
 import {scanAnchor, scanDirective, scanTag} from './properties.ts';
 import {scanQuoted} from './quoted.ts';

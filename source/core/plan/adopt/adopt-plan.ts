@@ -1,5 +1,5 @@
-import {addressOf} from '../../manifest/address.ts';
 import {lastRevision} from '../../ledger/believed.ts';
+import {addressOf} from '../../manifest/address.ts';
 import {backupStep, checkStep} from '../shared-steps.ts';
 import {lockNotStale, ownedElsewhere} from '../stops/others.ts';
 import {acknowledgeable, type Stop} from '../stops/stop.ts';

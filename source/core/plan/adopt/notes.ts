@@ -6,7 +6,7 @@ import {inTheWay, keepWay} from './keep-way.ts';
 import {holdersLeft} from './managers.ts';
 import type {AdoptFacts, AdoptObject} from './types.ts';
 
-export type Decided = {readonly object: AdoptObject; readonly address: string; readonly isWritten: boolean};
+type Decided = {readonly object: AdoptObject; readonly address: string; readonly isWritten: boolean};
 
 const many = (objects: readonly Decided[]): string => objects.length <= 3 ? joinAnd(objects.map(({address}) => address)) : `${objects.slice(0, 3).map(({address}) => address).join(', ')} and ${objects.length - 3} more`;
 

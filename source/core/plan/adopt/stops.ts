@@ -1,9 +1,9 @@
 import {managedByLabel} from '../../drift/desired.ts';
 import {marksOf} from '../../drift/marks.ts';
+import {joinAnd} from '../../ledger/words.ts';
 import {isApiObject, objectAt, textAt, textsAt} from '../../object/api-value.ts';
 import {parseRecordName} from '../../object/record-name.ts';
 import {isKeptLive} from '../../object/resource-policy.ts';
-import {joinAnd} from '../../ledger/words.ts';
 import {leavingOf} from '../../ownership/owner-of.ts';
 import {preciousKinds} from '../../runbook/precious.ts';
 import type {Stop, StopCode} from '../stops/stop.ts';

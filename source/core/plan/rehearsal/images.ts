@@ -1,8 +1,8 @@
 import {stepInto, valueAt} from '../../drift/fields/steps.ts';
 import {podSpecOf} from '../../drift/next/pod-spec.ts';
+import type {Known} from '../../problem/known.ts';
 import {isList} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {Known} from '../../problem/known.ts';
 import type {PlannedImage} from '../types.ts';
 
 /**

@@ -1,7 +1,6 @@
 import {compareObjects} from '../../drift/compare.ts';
 import {blameOf} from '../../drift/fields/blame.ts';
 import {helmManager} from '../../drift/fields/ours.ts';
-import {sameValue} from '../../record/same-value.ts';
 import {valueAt} from '../../drift/fields/steps.ts';
 import type {ManagedEntry} from '../../drift/fields/types.ts';
 import {noSurroundings} from '../../drift/fold.ts';
@@ -16,6 +15,7 @@ import type {Write, WriteContext, WriteMethod} from '../../drift/next/types.ts';
 import {isSame} from '../../drift/next/wanted.ts';
 import {isAround, printPath, type FieldPath} from '../../drift/path.ts';
 import type {RawChange} from '../../drift/types.ts';
+import {sameValue} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {ObjectRefusal, PlannedField} from '../types.ts';
 import {refusalByServer} from './refusal.ts';
@@ -28,7 +28,7 @@ import type {TriedConflict, TriedWrite} from './tried.ts';
 const meaningFolds = folds.filter(({kind}) => kind === 'meaning');
 
 /** A live resource and the write that Helm will make to it. */
-export type ComparedObject = {
+type ComparedObject = {
 	readonly method: WriteMethod;
 	/** Includes the metadata that Helm adds. `revision` is the rollback target. */
 	readonly write: Write;
@@ -39,7 +39,7 @@ export type ComparedObject = {
 };
 
 /** The predicted effect of a write on a live resource. */
-export type ComparedFields = {readonly fields: readonly PlannedField[]; readonly refusal: ObjectRefusal | null};
+type ComparedFields = {readonly fields: readonly PlannedField[]; readonly refusal: ObjectRefusal | null};
 
 /** Returns fields that differ from the target or exist only on the live resource. */
 function candidates({write: {desired}, live, managers}: ComparedObject): readonly RawChange[] {

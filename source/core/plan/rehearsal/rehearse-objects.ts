@@ -1,11 +1,11 @@
 import {desiredOf} from '../../drift/desired.ts';
 import {readManagedFields} from '../../drift/fields/managed-fields.ts';
 import {isTyped} from '../../drift/next/typed.ts';
+import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {isKeptLive} from '../../object/resource-policy.ts';
 import type {JsonValue} from '../../record/types.ts';
 import {counted} from '../../text/plural.ts';
-import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import {methodOf, revisionOf, type RollbackFacts} from '../facts.ts';
 import {ofLive, plannedObject} from '../planned-object.ts';
 import type {PlannedObject} from '../types.ts';

@@ -1,7 +1,7 @@
-import {parseRecordName} from '../../object/record-name.ts';
 import {isElsewhere} from '../../ledger/elsewhere.ts';
-import {joinAnd} from '../../ledger/words.ts';
 import type {History, Revision} from '../../ledger/types.ts';
+import {joinAnd} from '../../ledger/words.ts';
+import {parseRecordName} from '../../object/record-name.ts';
 import {inTheWay} from '../../runbook/blocked.ts';
 import {whyNotSetAside} from '../../runbook/set-aside.ts';
 import type {Facts} from '../../runbook/types.ts';
@@ -17,7 +17,7 @@ import {recordWords, stop, unplanned} from './words.ts';
  * A record that is undecodable (`unreadable`), duplicates a revision number (`copy`) or was moved or copied from
  * another location (`elsewhere`).
  */
-export type Useless = {readonly revision: Revision; readonly why: 'unreadable' | 'copy' | 'elsewhere'};
+type Useless = {readonly revision: Revision; readonly why: 'unreadable' | 'copy' | 'elsewhere'};
 
 /**
  * Helm puts the revision number in the record name. If two records share a number, the one whose name does not match is

@@ -1,7 +1,7 @@
 import {saysDeployed} from '../../ledger/believed.ts';
 import {isElsewhere} from '../../ledger/elsewhere.ts';
-import {listNumbers} from '../../ledger/words.ts';
 import type {Revision} from '../../ledger/types.ts';
+import {listNumbers} from '../../ledger/words.ts';
 import {scoreOf} from '../../runbook/live-whole.ts';
 import type {Facts} from '../../runbook/types.ts';
 import type {Stop} from '../stops/stop.ts';
@@ -10,7 +10,7 @@ import {statusPatch} from '../writes/record-patch.ts';
 import {writeStep} from '../writes/write-step.ts';
 import {isRead, recordsNamed} from './find-record.ts';
 import {offerOf} from './offer.ts';
-import type {Fix, RepairChoice} from './types.ts';
+import type {Fix, RepairChoice, RepairOffer} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
 /**
@@ -44,20 +44,7 @@ const liveWords = (facts: Facts, {revision}: Revision): string => {
 /** Marks all but one of the deployed revisions superseded. */
 export const deployed: Fix = {
 	code: 'deployed',
-	offers(facts) {
-		const found = deployedOf(facts);
-		const kept = stays(facts, {record: null});
-		return found.length < 2
-			? []
-			: [offerOf(facts, {
-				fix: 'deployed',
-				title: kept === null ? 'Keep only one revision deployed' : `Keep revision ${kept.revision} deployed and mark the others superseded`,
-				risk: 'medium',
-				evidence: found.map(revision => `${recordWords(revision)} is marked deployed; ${liveWords(facts, revision)}`),
-				effect: 'Only one revision stays deployed. Live resources do not change.',
-				needs: kept === null ? 'the revision to keep deployed (--record), because none of them completed' : null,
-			})];
-	},
+	offers: deployedOffers,
 	plan({facts, choice}) {
 		const found = deployedOf(facts);
 		if (found.length < 2) {
@@ -82,3 +69,18 @@ export const deployed: Fix = {
 		};
 	},
 };
+
+export const deployedOffers = (facts: Facts): readonly RepairOffer[] => {
+		const found = deployedOf(facts);
+		const kept = stays(facts, {record: null});
+		return found.length < 2
+			? []
+			: [offerOf(facts, {
+				fix: 'deployed',
+				title: kept === null ? 'Keep only one revision deployed' : `Keep revision ${kept.revision} deployed and mark the others superseded`,
+				risk: 'medium',
+				evidence: found.map(revision => `${recordWords(revision)} is marked deployed; ${liveWords(facts, revision)}`),
+				effect: 'Only one revision stays deployed. Live resources do not change.',
+				needs: kept === null ? 'the revision to keep deployed (--record), because none of them completed' : null,
+			})];
+	};

@@ -1,5 +1,5 @@
-import type {Facts} from '../../runbook/types.ts';
 import type {FixCode} from '../../command/fix-codes.ts';
+import type {Facts} from '../../runbook/types.ts';
 import {apis} from './apis/apis.ts';
 import {aside} from './aside.ts';
 import {deployed} from './deployed.ts';

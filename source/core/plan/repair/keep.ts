@@ -1,9 +1,9 @@
 import {lastRevision} from '../../ledger/believed.ts';
 import {isElsewhere} from '../../ledger/elsewhere.ts';
-import {joinAnd} from '../../ledger/words.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {editManifest} from '../../manifest/edit/edit-manifest.ts';
+import {joinAnd} from '../../ledger/words.ts';
 import {addressOf, groupOf} from '../../manifest/address.ts';
+import {editManifest} from '../../manifest/edit/edit-manifest.ts';
 import {headOf} from '../../manifest/head.ts';
 import {isList} from '../../manifest/list-items.ts';
 import {manifestObjects, type ManifestObject} from '../../manifest/objects.ts';

@@ -1,16 +1,16 @@
-import type {Revision} from '../../ledger/types.ts';
 import {isElsewhere} from '../../ledger/elsewhere.ts';
+import type {Revision} from '../../ledger/types.ts';
 import {joinAnd} from '../../ledger/words.ts';
-import type {Facts} from '../../runbook/types.ts';
 import type {Mismatch} from '../../record/types.ts';
+import type {Facts} from '../../runbook/types.ts';
 import type {Stop} from '../stops/stop.ts';
 import type {PlanStep, RecordPatch} from '../types.ts';
 import {changed, labelPrefix, recordPatch} from '../writes/record-patch.ts';
 import {writeStep} from '../writes/write-step.ts';
-import {offerOf} from './offer.ts';
 import {isRead} from './find-record.ts';
+import {offerOf} from './offer.ts';
 import {statusTruth, type Truth} from './truth.ts';
-import type {Fix, RepairChoice} from './types.ts';
+import type {Fix, RepairChoice, RepairOffer} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
 /** A label that disagrees with the record's payload, and which of the two is correct. */
@@ -94,19 +94,7 @@ const stepOf = (odd: OddRecord, choice: RepairChoice): PlanStep => {
 /** Makes the labels of release records match their payloads. */
 export const labels: Fix = {
 	code: 'labels',
-	offers(facts) {
-		const found = oddRecords(facts);
-		return found.length === 0
-			? []
-			: [offerOf(facts, {
-				fix: 'labels',
-				title: `Sync the labels and payload of ${joinAnd(found.map(({revision}) => recordWords(revision)))}`,
-				risk: 'medium',
-				evidence: found.flatMap(one => evidenceOf(one)),
-				effect: 'Labels and payload match again, so Helm finds the right records. Live resources do not change.',
-				needs: found.some(one => undecided(one, {believe: null}).length > 0) ? 'your choice of which value is correct: --believe body or --believe label' : null,
-			})];
-	},
+	offers: labelsOffers,
 	plan({facts, choice}) {
 		const found = oddRecords(facts).filter(({revision}) => choice.record === null || choice.record === revision.record.object.name || choice.record === String(revision.revision));
 		if (found.length === 0) {
@@ -123,3 +111,17 @@ export const labels: Fix = {
 		};
 	},
 };
+
+export const labelsOffers = (facts: Facts): readonly RepairOffer[] => {
+		const found = oddRecords(facts);
+		return found.length === 0
+			? []
+			: [offerOf(facts, {
+				fix: 'labels',
+				title: `Sync the labels and payload of ${joinAnd(found.map(({revision}) => recordWords(revision)))}`,
+				risk: 'medium',
+				evidence: found.flatMap(one => evidenceOf(one)),
+				effect: 'Labels and payload match again, so Helm finds the right records. Live resources do not change.',
+				needs: found.some(({odd}) => odd.some(one => sideOf(one, {believe: null}) === null)) ? 'your choice of which value is correct: --believe body or --believe label' : null,
+			})];
+	};

@@ -1,7 +1,7 @@
 import {deployedRevision, lastRevision, readByHelm, saysDeployed} from '../../ledger/believed.ts';
 import {isElsewhere} from '../../ledger/elsewhere.ts';
-import {listNumbers} from '../../ledger/words.ts';
 import type {Revision} from '../../ledger/types.ts';
+import {listNumbers} from '../../ledger/words.ts';
 import {recommendRevision} from '../../runbook/recommend.ts';
 import {rollbackTarget} from '../../runbook/rollback-target.ts';
 import type {Facts} from '../../runbook/types.ts';
@@ -9,7 +9,7 @@ import {counted} from '../../text/plural.ts';
 import {removalPatch} from '../writes/record-patch.ts';
 import {writeStep} from '../writes/write-step.ts';
 import {offerOf} from './offer.ts';
-import type {Fix} from './types.ts';
+import type {Fix, RepairOffer} from './types.ts';
 import {recordWords, stop, unplanned} from './words.ts';
 
 /** The default `--history-max` of Helm 3 and 4. */
@@ -50,20 +50,7 @@ const numbers = (revisions: readonly Revision[]): string => listNumbers(revision
 
 export const prune: Fix = {
 	code: 'prune',
-	offers(facts) {
-		const going = goingOf(facts, byDefault);
-		return going.length === 0
-			? []
-			: [offerOf(facts, {
-				fix: 'prune',
-				title: `Delete ${counted(going.length, 'old revision')}`,
-				risk: 'low',
-				evidence: [`${readByHelm(facts.history).length} revisions are stored; Helm keeps ${byDefault} by default`],
-				effect: `Revisions ${numbers(going)} are backed up and deleted, so you can no longer roll back to them. Live resources do not change.`,
-				needs: null,
-				more: [`--keep=${byDefault}`],
-			})];
-	},
+	offers: pruneOffers,
 	plan({facts, choice}) {
 		if (choice.limit === null) {
 			return unplanned(stop('name-one', 'Specify how many revisions to keep with --keep N.'));
@@ -83,3 +70,18 @@ export const prune: Fix = {
 			};
 	},
 };
+
+export const pruneOffers = (facts: Facts): readonly RepairOffer[] => {
+		const going = goingOf(facts, byDefault);
+		return going.length === 0
+			? []
+			: [offerOf(facts, {
+				fix: 'prune',
+				title: `Delete ${counted(going.length, 'old revision')}`,
+				risk: 'low',
+				evidence: [`${readByHelm(facts.history).length} revisions are stored; Helm keeps ${byDefault} by default`],
+				effect: `Revisions ${numbers(going)} are backed up and deleted, so you can no longer roll back to them. Live resources do not change.`,
+				needs: null,
+				more: [`--keep=${byDefault}`],
+			})];
+	};

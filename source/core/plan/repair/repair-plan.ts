@@ -1,6 +1,6 @@
-import {lockNotStale, ownedElsewhere} from '../stops/others.ts';
-import {backupOfAll, checkStep, watchStep} from '../shared-steps.ts';
 import {clientDeadNotes, clusterNotes, resumeNotes} from '../shared-notes.ts';
+import {backupOfAll, checkStep, watchStep} from '../shared-steps.ts';
+import {lockNotStale, ownedElsewhere} from '../stops/others.ts';
 import type {Plan} from '../types.ts';
 import {planOfWrites} from '../writes/plan-of-writes.ts';
 import {tooLarge} from '../writes/too-large.ts';

@@ -1,9 +1,9 @@
-import {lastWriter, writesAsHelm} from '../../ledger/writers.ts';
 import {isStatus} from '../../ledger/status.ts';
 import type {Revision} from '../../ledger/types.ts';
+import {lastWriter, writesAsHelm} from '../../ledger/writers.ts';
+import type {Mismatch} from '../../record/types.ts';
 import {scoreOf} from '../../runbook/live-whole.ts';
 import type {Facts} from '../../runbook/types.ts';
-import type {Mismatch} from '../../record/types.ts';
 
 /** Whether the label or the payload (`body`) is correct, with the evidence. `side` is null if that is inconclusive. */
 export type Truth = {readonly side: 'label' | 'body' | null; readonly why: readonly string[]};

@@ -1,11 +1,11 @@
+import type {FixCode} from '../../command/fix-codes.ts';
 import type {ObjectName} from '../../manifest/address.ts';
 import type {ServedNow} from '../../manifest/convert/map-versions.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {Facts, Risk} from '../../runbook/types.ts';
-import type {WriteSetting} from '../writes/plan-of-writes.ts';
 import type {Stop} from '../stops/stop.ts';
 import type {PlanStep} from '../types.ts';
-import type {FixCode} from '../../command/fix-codes.ts';
+import type {WriteSetting} from '../writes/plan-of-writes.ts';
 import type {SeenController} from './finalizer/controller.ts';
 
 /** The requested repair and its options. Unspecified options are null or empty. */

@@ -1,5 +1,5 @@
 import type {Revision} from '../../ledger/types.ts';
-import type {StopCode, Stop} from '../stops/stop.ts';
+import type {Stop, StopCode} from '../stops/stop.ts';
 import type {PlannedRepair} from './types.ts';
 
 /** Returns `revision 3`, or the record name if the revision number is missing or ambiguous. */

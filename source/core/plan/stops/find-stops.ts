@@ -1,28 +1,11 @@
 import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import type {RollbackFacts} from '../facts.ts';
 import type {PlannedObject, StopReason} from '../types.ts';
-import {kindNotServed, manifestUnreadable} from './manifests.ts';
-import {
-	autoscaled,
-	deletesData,
-	deletesForeign,
-	objectUnread,
-	refused,
-	takesOver,
-} from './objects.ts';
 import {hookObjects} from './hook-objects.ts';
 import {hookFailedBefore} from './hooks.ts';
-import {
-	forceNotServerSide,
-	helm3DropsApplyMethod,
-	helmDeletesOnVersionChange,
-	helmDropsSequence,
-	helmUnfit,
-	jobsWithoutWait,
-	lockNotStale,
-	ownedElsewhere,
-	uninstallMayRun,
-} from './others.ts';
+import {kindNotServed, manifestUnreadable} from './manifests.ts';
+import {autoscaled, deletesData, deletesForeign, objectUnread, refused, takesOver} from './objects.ts';
+import {forceNotServerSide, helm3DropsApplyMethod, helmDeletesOnVersionChange, helmDropsSequence, helmUnfit, jobsWithoutWait, lockNotStale, ownedElsewhere, uninstallMayRun} from './others.ts';
 import {badName, newestUndecodable, recordElsewhere, recordWithoutInfo, sameManifest, targetNotCompleted, targetStops} from './records.ts';
 import {rightsMissing} from './rights.ts';
 import {toReason, type FindStops} from './stop.ts';

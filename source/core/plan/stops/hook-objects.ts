@@ -1,6 +1,6 @@
 import type {WriteMethod} from '../../drift/next/types.ts';
-import {liveOutcome} from '../../runbook/live-hooks.ts';
 import type {JsonValue} from '../../record/types.ts';
+import {liveOutcome} from '../../runbook/live-hooks.ts';
 import {methodOf, type RollbackFacts} from '../facts.ts';
 import {hookWords} from '../hooks.ts';
 import {keptHooks, type KeptHook} from '../rehearsal/hook-objects.ts';

@@ -7,7 +7,7 @@ import type {Stop} from './stop.ts';
 type ServedKind = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean};
 
 /** The access review attributes for one direct write, and the address of its target. */
-export type WriteRight = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null; readonly object: string};
+type WriteRight = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null; readonly object: string};
 
 /** Like Helm, helm-triage replaces the whole record, so a change needs `update` rather than `patch`. */
 const recordVerbs = {create: 'create', patch: 'update', delete: 'delete'} as const;

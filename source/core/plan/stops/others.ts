@@ -1,6 +1,6 @@
-import {methodOf, newestOf, revisionOf, type RollbackFacts} from '../facts.ts';
 import {ownerNames, pauses} from '../../ownership/owner-words.ts';
 import {tellSource} from '../../policy/tell-source.ts';
+import {methodOf, newestOf, revisionOf, type RollbackFacts} from '../facts.ts';
 import type {FindStops, Stop} from './stop.ts';
 
 const lockWords = {

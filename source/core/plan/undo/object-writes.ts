@@ -3,12 +3,7 @@ import type {Known} from '../../problem/known.ts';
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {ManagerReference, ObjectPatch, PlanStep} from '../types.ts';
-import {
-	heldObject,
-	isEntryOf,
-	managedEntries,
-	standingIn,
-} from '../writes/object-patch.ts';
+import {heldObject, isEntryOf, managedEntries, standingIn} from '../writes/object-patch.ts';
 import {ourManager} from '../writes/our-manager.ts';
 import {writeStep} from '../writes/write-step.ts';
 import type {UndoneWrite} from './undone-write.ts';

@@ -6,13 +6,7 @@ import {fail, ok, type Result} from '../../problem/problem.ts';
 import {isList, isMapping, type Mapping} from '../../record/json-kinds.ts';
 import {parseJson} from '../../record/parse-json.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {
-	backupFormat,
-	objectFile,
-	objectFolder,
-	planFile,
-	type SavedPlan,
-} from '../saved-plan.ts';
+import {backupFormat, objectFile, objectFolder, planFile, type SavedPlan} from '../saved-plan.ts';
 import type {PlannedPatch} from '../types.ts';
 
 /** A loaded backup: its plan, and every release record exactly as the API returned it. */

@@ -1,23 +1,23 @@
-import type {Lock, Revision} from '../../ledger/types.ts';
+import {whyNoCommand} from '../../command/command.ts';
+import type {HelmFound} from '../../helm/found.ts';
 import {lastRevision} from '../../ledger/believed.ts';
+import type {Lock, Revision} from '../../ledger/types.ts';
 import type {KindScope} from '../../manifest/address.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
+import type {Owner} from '../../ownership/types.ts';
+import type {Policy} from '../../policy/policy.ts';
 import type {ReleasePolicies} from '../../policy/types.ts';
 import type {Known} from '../../problem/known.ts';
 import type {Problem} from '../../problem/problem.ts';
 import type {JsonValue, Release} from '../../record/types.ts';
 import type {NamespaceState} from '../../surroundings/types.ts';
-import type {Owner} from '../../ownership/types.ts';
 import {stripControl} from '../../text/sanitise.ts';
-import {whyNoCommand} from '../../command/command.ts';
-import type {SeenController} from '../repair/finalizer/controller.ts';
 import type {PlanSetting} from '../plan-frame.ts';
-import type {Policy} from '../../policy/policy.ts';
 import type {TriedWrite} from '../rehearsal/tried.ts';
-import type {HelmFound} from '../../helm/found.ts';
+import type {SeenController} from '../repair/finalizer/controller.ts';
 
 /** An RBAC permission that the user lacks. A null `address` refers to the release records. */
-export type DeniedDelete = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
+type DeniedDelete = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
 
 /** The PersistentVolume bound to a PVC. `reclaim` is its reclaim policy, or null if that could not be read. */
 export type Volume = {readonly name: string; readonly reclaim: string | null};

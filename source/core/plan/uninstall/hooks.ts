@@ -1,12 +1,12 @@
-import type {Hook} from '../../record/types.ts';
-import {manifestObjects, type ManifestObject} from '../../manifest/objects.ts';
-import type {KindScope} from '../../manifest/address.ts';
 import type {WriteMethod} from '../../drift/next/types.ts';
+import type {KindScope} from '../../manifest/address.ts';
+import {manifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import type {Hook} from '../../record/types.ts';
 import {hooksOf, isReplaced} from '../hooks.ts';
 import type {KeptHook} from '../rehearsal/hook-objects.ts';
 import {onlyRecordsLeft, takenRelease, type UninstallFacts} from './facts.ts';
 
-export const uninstallEvents = ['pre-delete', 'post-delete'] as const;
+const uninstallEvents = ['pre-delete', 'post-delete'] as const;
 
 /** Empty with `--no-hooks`, or if the release is already uninstalled. */
 export const runningHooks = (facts: Pick<UninstallFacts, 'history' | 'policy'>): ReadonlyArray<{readonly event: string; readonly hook: Hook}> => facts.policy.noHooks.value || onlyRecordsLeft(facts)
@@ -16,7 +16,7 @@ export const runningHooks = (facts: Pick<UninstallFacts, 'history' | 'policy'>):
 export const isUninstallHook = ({events}: Hook): boolean => uninstallEvents.some(event => events.includes(event));
 
 /** A stored hook and its resources, with namespaces resolved. */
-export type PlacedHook = {readonly hook: Hook; readonly objects: readonly ManifestObject[]};
+type PlacedHook = {readonly hook: Hook; readonly objects: readonly ManifestObject[]};
 
 export const placedHooks = (facts: Pick<UninstallFacts, 'history' | 'hooks' | 'cluster' | 'served'>): readonly PlacedHook[] => {
 	const kinds: readonly KindScope[] | null = facts.served.known ? facts.served.value.kinds : null;

@@ -1,5 +1,5 @@
-import type {History} from '../../ledger/types.ts';
 import {lastRevision} from '../../ledger/believed.ts';
+import type {History} from '../../ledger/types.ts';
 import {joinAnd} from '../../ledger/words.ts';
 import {timeoutCause} from '../../policy/timeout-cause.ts';
 import {counted} from '../../text/plural.ts';

@@ -1,7 +1,7 @@
 import {objectsAt, specOf} from '../../health/read.ts';
-import {filledTextAt, isApiObject, objectAt, textAt} from '../../object/api-value.ts';
 import {addressOf} from '../../manifest/address.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
+import {filledTextAt, isApiObject, objectAt, textAt} from '../../object/api-value.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {MadeClaim} from './facts.ts';
 

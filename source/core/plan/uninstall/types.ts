@@ -1,5 +1,5 @@
-import type {HelmOutcome} from '../outcome.ts';
 import type {Policy} from '../../policy/policy.ts';
+import type {HelmOutcome} from '../outcome.ts';
 import type {Plan} from '../types.ts';
 
 /** A plan in which Helm deletes the resources of the latest readable revision and the release records. */

@@ -1,8 +1,8 @@
 import type {UnlockWay} from '../../command/unlock-way.ts';
-import type {History, Lock, Revision} from '../../ledger/types.ts';
 import {lastRevision} from '../../ledger/believed.ts';
-import {setAsideFirst} from '../../runbook/blocked.ts';
+import type {History, Lock, Revision} from '../../ledger/types.ts';
 import type {Owner} from '../../ownership/types.ts';
+import {setAsideFirst} from '../../runbook/blocked.ts';
 import type {Stop} from '../stops/stop.ts';
 import type {WriteSetting} from '../writes/plan-of-writes.ts';
 

@@ -1,9 +1,9 @@
-import type {JsonValue} from '../../record/types.ts';
 import type {History} from '../../ledger/types.ts';
-import {stateNow} from '../ending.ts';
-import {leavingOf} from '../../ownership/owner-of.ts';
 import {pointerOf, valueAtPointer} from '../../object/json-patch.ts';
 import {liveObjectOf} from '../../object/live-object.ts';
+import {leavingOf} from '../../ownership/owner-of.ts';
+import type {JsonValue} from '../../record/types.ts';
+import {stateNow} from '../ending.ts';
 import type {ObjectPatch, Plan, RecordPatch} from '../types.ts';
 import {standingIn} from './object-patch.ts';
 import type {WriteOutcome} from './outcome.ts';

@@ -1,23 +1,11 @@
-import {sameValue} from '../../record/same-value.ts';
 import {printPath} from '../../drift/path.ts';
 import {addressOf, type ObjectName} from '../../manifest/address.ts';
-import {
-	keysIn,
-	pointerOf,
-	valueAtPointer,
-	type JsonPatch,
-	type JsonPatchOperation,
-} from '../../object/json-patch.ts';
+import {keysIn, pointerOf, valueAtPointer, type JsonPatch, type JsonPatchOperation} from '../../object/json-patch.ts';
 import {liveObjectOf} from '../../object/live-object.ts';
 import {isList, isMapping, type Mapping} from '../../record/json-kinds.ts';
+import {sameValue} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {
-	HeldObject,
-	ManagerReference,
-	ObjectChange,
-	ObjectPatch,
-	Propagation,
-} from '../types.ts';
+import type {HeldObject, ManagerReference, ObjectChange, ObjectPatch, Propagation} from '../types.ts';
 import {ourManager} from './our-manager.ts';
 
 export type ObjectContent = Pick<ObjectPatch, 'changes' | 'disowned' | 'owned'>;
@@ -152,7 +140,7 @@ export const jsonPatchOf = (live: JsonValue, content: ObjectContent): JsonPatch 
 };
 
 /** Whether the patched fields have their new values, their old values or neither. */
-export type Standing = 'as-written' | 'as-before' | 'other';
+type Standing = 'as-written' | 'as-before' | 'other';
 
 /** A patch without field changes counts as applied. */
 export const standingIn = (live: JsonValue, {changes}: Pick<ObjectPatch, 'changes'>): Standing => {

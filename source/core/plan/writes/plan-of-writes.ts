@@ -1,11 +1,6 @@
 import {planFrame, type PlanSetting} from '../plan-frame.ts';
 import {toReason, type Stop} from '../stops/stop.ts';
-import type {
-	Plan,
-	PlanAction,
-	PlannedObject,
-	PlanStep,
-} from '../types.ts';
+import type {Plan, PlanAction, PlannedObject, PlanStep} from '../types.ts';
 
 export type WriteSetting = PlanSetting & {
 	/** Blocker codes that the user has acknowledged. */
@@ -13,7 +8,7 @@ export type WriteSetting = PlanSetting & {
 };
 
 /** The action-specific parts of a plan that writes directly to the Kubernetes API. */
-export type PlannedWrites = {
+type PlannedWrites = {
 	readonly from: number | null;
 	readonly steps: readonly PlanStep[];
 	readonly stops: readonly Stop[];

@@ -1,6 +1,6 @@
-import {refusalFinding, refusalOf, whatFailed} from '../refusal.ts';
 import {blockedLive, blockedNow} from '../blocked-live.ts';
 import {blockOf} from '../cluster-refusals.ts';
+import {refusalFinding, refusalOf, whatFailed} from '../refusal.ts';
 import type {Facts, Finding, Row} from '../types.ts';
 
 const judge = (facts: Facts): Finding | null => {

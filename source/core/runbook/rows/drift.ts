@@ -7,8 +7,8 @@ import {inRecord, seenAt} from '../evidence.ts';
 import {objectName, reasonsNotReady} from '../live-evidence.ts';
 import {upgradeOption} from '../options.ts';
 import {takenOf} from '../taken.ts';
-import {unseenIn} from '../unseen-objects.ts';
 import type {Evidence, Facts, Finding, Row} from '../types.ts';
+import {unseenIn} from '../unseen-objects.ts';
 
 const most = 6;
 

@@ -1,15 +1,9 @@
 import {rightInText} from '../../rights/right-in-text.ts';
 import {missingRights, smallestRoles} from '../../rights/smallest-role.ts';
 import type {Right} from '../../rights/types.ts';
-import {refusalFinding, refusalOf, shortName, whatFailed} from '../refusal.ts';
 import {seenAt} from '../evidence.ts';
-import type {
-	Evidence,
-	Facts,
-	Finding,
-	Option,
-	Row,
-} from '../types.ts';
+import {refusalFinding, refusalOf, shortName, whatFailed} from '../refusal.ts';
+import type {Evidence, Facts, Finding, Option, Row} from '../types.ts';
 
 const most = 6;
 

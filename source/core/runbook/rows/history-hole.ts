@@ -1,11 +1,11 @@
-import type {Anomaly, AnomalyCode} from '../../ledger/types.ts';
 import {isElsewhere} from '../../ledger/elsewhere.ts';
+import type {Anomaly, AnomalyCode} from '../../ledger/types.ts';
+import {uselessIn} from '../../plan/repair/aside.ts';
 import {elsewhereEvidence, elsewhereOf} from '../elsewhere.ts';
 import {notSeen, ofAnomaly, seenAt} from '../evidence.ts';
-import {repairOption} from '../options.ts';
-import {uselessIn} from '../../plan/repair/aside.ts';
-import type {Facts, Finding, Option, Row} from '../types.ts';
 import {recordsGone} from '../no-record-left.ts';
+import {repairOption} from '../options.ts';
+import type {Facts, Finding, Option, Row} from '../types.ts';
 
 /** Ordered by severity. The first match determines the finding's title. */
 const codes: readonly AnomalyCode[] = ['elsewhere', 'duplicate-revision', 'restored-copy', 'gap'];

@@ -1,9 +1,9 @@
 import {deployedRevision, readByHelm} from '../../ledger/believed.ts';
+import {pruneOffers} from '../../plan/repair/prune.ts';
 import {bytes, thousands} from '../../text/numbers.ts';
 import {counted} from '../../text/plural.ts';
 import {deployedNow, inRecord, notSeen, seenAt} from '../evidence.ts';
 import {lineOf, logFault} from '../log-faults.ts';
-import {prune} from '../../plan/repair/prune.ts';
 import {repairOption, upgradeOption} from '../options.ts';
 import {sizesOf} from '../record-sizes.ts';
 import type {Facts, Finding, Row} from '../types.ts';
@@ -49,7 +49,7 @@ const judge = (facts: Facts): Finding | null => {
 			deployedNow(deployedRevision(history)),
 			notSeen('other releases in this namespace, and records in other storage drivers', 'not read'),
 		],
-		options: [...prune.offers(facts).map(({title, effect, risk}) => repairOption(facts, {
+		options: [...pruneOffers(facts).map(({title, effect, risk}) => repairOption(facts, {
 			fix: 'prune',
 			more: [`--keep=${byDefault}`],
 			title,
@@ -61,7 +61,7 @@ const judge = (facts: Facts): Finding | null => {
 			title: 'Limit the history at the next upgrade',
 			needs: `a backup of any old revisions you may need; then your chart and values: run helm upgrade with --history-max=${byDefault}`,
 		}],
-		recommended: isHuge && isSafe ? (prune.offers(facts).length === 0 ? 'upgrade' : 'repair') : null,
+		recommended: isHuge && isSafe ? (pruneOffers(facts).length === 0 ? 'upgrade' : 'repair') : null,
 		avoid: [
 			'Do not delete records in bulk by the label owner=helm: that includes the latest and deployed revisions of every release.',
 			'Do not set --history-max=1: it leaves nothing to roll back to.',

@@ -1,10 +1,10 @@
 import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
 import type {Anomaly, AnomalyCode} from '../../ledger/types.ts';
+import {deployedOffers} from '../../plan/repair/deployed.ts';
+import {labelsOffers} from '../../plan/repair/labels.ts';
 import {deployedNow, lastOne, notSeen, ofAnomaly, writtenBy} from '../evidence.ts';
 import {scoreEvidence} from '../live-evidence.ts';
 import {scoreOf} from '../live-whole.ts';
-import {deployed as severalDeployed} from '../../plan/repair/deployed.ts';
-import {labels} from '../../plan/repair/labels.ts';
 import {repairOption, rollbackOption} from '../options.ts';
 import type {Facts, Finding, Option, Row} from '../types.ts';
 
@@ -60,14 +60,14 @@ const judge = (facts: Facts): Finding | null => {
 			...(facts.drift.known ? [] : [notSeen('which revision is live', 'not read')]),
 		],
 		options: several === undefined
-			? labels.offers(facts).map(({needs}) => repairOption(facts, {
+			? labelsOffers(facts).map(({needs}) => repairOption(facts, {
 				fix: 'labels',
 				title: 'Make labels and body match',
 				effect: 'Makes the record\'s body, labels and name consistent.',
 				revision: null,
 				needs: needs === null ? null : `${needs}; helm-triage repair --fix=labels shows both`,
 			}))
-			: [...severalDeployed.offers(facts).map(({title, needs}) => repairOption(facts, {
+			: [...deployedOffers(facts).map(({title, needs}) => repairOption(facts, {
 				fix: 'deployed',
 				title,
 				effect: 'Keeps one revision deployed and marks the others superseded. Live resources do not change.',

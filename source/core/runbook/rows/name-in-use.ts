@@ -2,8 +2,8 @@ import {deployedRevision, lastRevision, readByHelm} from '../../ledger/believed.
 import {isPending} from '../../ledger/status.ts';
 import type {Revision} from '../../ledger/types.ts';
 import {counted} from '../../text/plural.ts';
-import {deployedNow, described, inRecord, notSeen, statusFor} from '../evidence.ts';
 import {elsewhereEvidence} from '../elsewhere.ts';
+import {deployedNow, described, inRecord, notSeen, statusFor} from '../evidence.ts';
 import {upgradeOption} from '../options.ts';
 import {refusalEvidence, refusalOf} from '../refusal.ts';
 import type {Facts, Finding, Row} from '../types.ts';

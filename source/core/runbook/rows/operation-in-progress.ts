@@ -1,11 +1,11 @@
 import {lastRevision} from '../../ledger/believed.ts';
-import {lockTimeout} from '../../policy/lock-timeout.ts';
 import {effectiveTimeout} from '../../ledger/effective-timeout.ts';
 import {secondsToStale} from '../../ledger/judge-lock.ts';
 import {ageOf, isOverdue, staleThreshold} from '../../ledger/lock-clock.ts';
-import type {Revision} from '../../ledger/types.ts';
 import {millisecondsOf} from '../../ledger/times.ts';
+import type {Revision} from '../../ledger/types.ts';
 import {lastChange} from '../../ledger/writers.ts';
+import {lockTimeout} from '../../policy/lock-timeout.ts';
 import {span} from '../../text/times.ts';
 import {clientEvidence} from '../client-evidence.ts';
 import {inRecord, statusFor, writtenBy} from '../evidence.ts';

@@ -1,13 +1,8 @@
+import type {ObjectOwner, OwnedObject} from '../../ownership/types.ts';
 import {adoptOption} from '../options.ts';
 import {refusalFinding, refusalOf, shortName, whatFailed} from '../refusal.ts';
-import type {ObjectOwner, OwnedObject} from '../../ownership/types.ts';
 import {ownerName} from '../taken.ts';
-import type {
-	Facts,
-	Finding,
-	Option,
-	Row,
-} from '../types.ts';
+import type {Facts, Finding, Option, Row} from '../types.ts';
 
 /** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
 type Whose = 'another' | 'nobody' | 'unknown';

@@ -7,13 +7,7 @@ import {lockConfidence, lockEvidence} from '../lock-evidence.ts';
 import {markFailedOption, rollbackOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
 import {rollbackTarget} from '../rollback-target.ts';
-import type {
-	Facts,
-	Finding,
-	Option,
-	OptionId,
-	Row,
-} from '../types.ts';
+import type {Facts, Finding, Option, OptionId, Row} from '../types.ts';
 import {wayBackFrom} from '../way-back.ts';
 
 type Try = {

@@ -5,13 +5,7 @@ import {ageInWords} from '../evidence.ts';
 import {isUndecidedByWork, lockConfidence, lockEvidence} from '../lock-evidence.ts';
 import {markFailedOption, rollbackOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import type {
-	Facts,
-	Finding,
-	Option,
-	OptionId,
-	Row,
-} from '../types.ts';
+import type {Facts, Finding, Option, OptionId, Row} from '../types.ts';
 import {wayBackFrom} from '../way-back.ts';
 
 const ways = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {

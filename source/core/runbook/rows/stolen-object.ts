@@ -1,10 +1,11 @@
+import type {Confidence} from '../../explain/confidence.ts';
 import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
 import {revisionsInWords} from '../../ledger/words.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/types.ts';
+import {notSeen, seenAt} from '../evidence.ts';
 import {adoptOption, adoptWords, repairOption, upgradeOption} from '../options.ts';
 import {objectsInWords, ownerName, takenOf} from '../taken.ts';
-import {seenAt, notSeen} from '../evidence.ts';
-import type {Confidence, Evidence, Facts, Finding, Option, OptionId, Row} from '../types.ts';
+import type {Evidence, Facts, Finding, Option, OptionId, Row} from '../types.ts';
 
 const most = 4;
 

@@ -1,16 +1,16 @@
 import {deployedRevision, lastRevision, readByHelm} from '../../ledger/believed.ts';
 import {ageOf, isOverdue} from '../../ledger/lock-clock.ts';
-import {lastChange} from '../../ledger/writers.ts';
 import {joinAnd} from '../../ledger/words.ts';
+import {lastChange} from '../../ledger/writers.ts';
 import {span} from '../../text/times.ts';
 import {deployedNow, inRecord, notSeen, seenAt, writtenBy} from '../evidence.ts';
-import {finalizersOf, holderAtWork, leavingOwned, leftEvidence} from '../leaving-objects.ts';
 import {finalizerOptions} from '../finalizer-options.ts';
 import {hookNames, openHooks, startedHooks} from '../hooks.ts';
+import {finalizersOf, holderAtWork, leavingOwned, leftEvidence} from '../leaving-objects.ts';
+import {uninstallHangs} from '../no-record-left.ts';
 import {bringBackOption, rollbackOption, uninstallOption, waitOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
 import type {Evidence, Facts, Finding, Option, OptionId, Row} from '../types.ts';
-import {uninstallHangs} from '../no-record-left.ts';
 
 /** Reports which resources still exist and which finalizers block their deletion. */
 const leftBehind = (facts: Facts): readonly Evidence[] => {

@@ -1,7 +1,7 @@
+import {printPath} from '../../drift/path.ts';
 import {changedAlone} from '../alone.ts';
 import {lastUpgrade} from '../base.ts';
 import {differing} from '../differing.ts';
-import {printPath} from '../../drift/path.ts';
 import {inRecord} from '../evidence.ts';
 import type {Facts, Finding, Row} from '../types.ts';
 

@@ -1,10 +1,10 @@
+import {deployedRevision} from '../../ledger/believed.ts';
 import {lastUpgrade, type Read, type Step} from '../base.ts';
 import {deployedNow, described, inRecord, notSeen, writtenBy} from '../evidence.ts';
-import {lostInWords} from '../lost-words.ts';
 import {lostValues, type LostValue} from '../lost-values.ts';
-import {sameConfig} from '../same-config.ts';
+import {lostInWords} from '../lost-words.ts';
 import {rollbackOption, upgradeOption, valuesFile} from '../options.ts';
-import {deployedRevision} from '../../ledger/believed.ts';
+import {sameConfig} from '../same-config.ts';
 import type {Evidence, Facts, Finding, Row} from '../types.ts';
 
 const mostNamed = 12;

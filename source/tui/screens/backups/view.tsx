@@ -4,7 +4,7 @@ import {fit, widthOf} from '../../../core/text/width.ts';
 import {cursorPieces} from '../../components/cursor.ts';
 import {Lines} from '../../components/lines.tsx';
 import {paragraph} from '../../components/paragraph.ts';
-import {blankLine, gap, line, type LineSpec, type Piece, piece, spread} from '../../components/piece.ts';
+import {blankLine, gap, line, piece, spread, type LineSpec, type Piece} from '../../components/piece.ts';
 import {SaidView} from '../../components/said-view.tsx';
 import type {ShownModel, ViewProperties} from '../../components/shown-model.ts';
 import {useGlyphs} from '../../theme/context.ts';

@@ -1,16 +1,16 @@
 import type {History} from '../../../core/ledger/types.ts';
 import type {ToldLine} from '../../../core/print/told.ts';
-import {bind, type Binding, moving} from '../../keys/binding.ts';
+import {bind, moving, type Binding} from '../../keys/binding.ts';
 import type {Verb} from '../../keys/table.ts';
 import type {DiffText, EffectRequest, ReleaseName} from '../../state/effect.ts';
-import {follow, type Loading, notLoaded} from '../../state/loading.ts';
+import {follow, notLoaded, type Loading} from '../../state/loading.ts';
 import {toned} from '../../state/model.ts';
 import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {textRoom} from '../../state/pane-rows.ts';
+import {textRoom, type TextPane} from '../../state/pane-rows.ts';
 import {releaseCrumbs, type Screen} from '../../state/screen.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {said, type SaidModel, type TextModel} from '../../state/text-model.ts';
-import {emptyPane, search, selectPane, type TextPane, withLines} from '../../state/text-pane.ts';
+import {emptyPane, search, selectPane, withLines} from '../../state/text-pane.ts';
 import {onTextVerb} from '../../state/text-screen.ts';
 import {toldTones} from '../../state/told-tones.ts';
 

@@ -1,6 +1,6 @@
+import {bind, moving, type Binding} from '../../keys/binding.ts';
 import {hasStarted, toggleBindings} from '../plan/flow.ts';
-import {bind, type Binding, moving} from '../../keys/binding.ts';
-import {type GroupState, blockersOf, lineAtCursor, reasonInHand, whyNotLeave, whyNotRun} from './state.ts';
+import {blockersOf, lineAtCursor, reasonInHand, whyNotLeave, whyNotRun, type GroupState} from './state.ts';
 
 const runKeys = (state: GroupState): readonly Binding[] => {
 	const {busy, problem} = state.run;

@@ -1,10 +1,10 @@
 import {getGroupSupport} from '../../../actions/registry.ts';
-import {initialFlow} from '../plan/flow.ts';
 import {toned} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
+import {initialFlow} from '../plan/flow.ts';
 import {groupBindings} from './bindings.ts';
-import {type GroupModel, selectGroup} from './select.ts';
-import {type GroupState, whyNotLeave} from './state.ts';
+import {selectGroup, type GroupModel} from './select.ts';
+import {whyNotLeave, type GroupState} from './state.ts';
 import {updateGroup} from './update.ts';
 
 export const groupScreen: Screen<GroupState, GroupModel, Pick<GroupState, 'goal' | 'releases'>> = {

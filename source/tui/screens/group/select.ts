@@ -1,7 +1,5 @@
 import {getGroupSupport} from '../../../actions/registry.ts';
-import {hasStarted} from '../plan/flow.ts';
 import {describeMemberPlan} from '../../../core/group/ending.ts';
-import type {PlanLineModel, PlanModel, PlannedModel} from '../plan/select.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupPlan} from '../../../core/group/types.ts';
 import {joinAnd} from '../../../core/ledger/words.ts';
@@ -11,6 +9,8 @@ import {counted} from '../../../core/text/plural.ts';
 import type {Tone} from '../../state/model.ts';
 import {goVerdict, rehearsedModel, saidOfRehearsal, stopWords, type Verdict} from '../../state/rehearsed.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
+import {hasStarted} from '../plan/flow.ts';
+import type {PlanLineModel, PlanModel, PlannedModel} from '../plan/select.ts';
 import {selectGroupRun} from './run/select.ts';
 import {groupLines, type GroupLine, type GroupState} from './state.ts';
 

@@ -1,9 +1,9 @@
-import {type FlowState, hasStarted} from '../plan/flow.ts';
 import {leftIn} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
 import type {StopReason} from '../../../core/plan/types.ts';
 import type {GroupAsked, ReleaseName} from '../../state/effect.ts';
 import {takenFields} from '../../state/taken-fields.ts';
+import {hasStarted, type FlowState} from '../plan/flow.ts';
 
 /** The state of an action that is planned and run on several releases together. */
 export type GroupState = FlowState<GroupPlan, GroupOutcome, GroupAsked['acknowledge'][number]> & {

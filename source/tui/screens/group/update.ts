@@ -1,25 +1,13 @@
 import {getGroupSupport} from '../../../actions/registry.ts';
-import {createUpdate, type Flow, followRun, hasStarted, replan, restart} from '../plan/flow.ts';
 import type {GroupPlan} from '../../../core/group/types.ts';
 import {counted} from '../../../core/text/plural.ts';
 import type {Verb} from '../../keys/table.ts';
-import type {
-	EffectEvent,
-	EffectRequest,
-	ReleaseName,
-} from '../../state/effect.ts';
+import type {EffectEvent, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import {follow} from '../../state/loading.ts';
 import {ask, next, type Outcome} from '../../state/outcome.ts';
 import {confirmSteps, type Question} from '../../state/question.ts';
-import {
-	groupLines,
-	type GroupState,
-	blockersOf,
-	lineAtCursor,
-	reasonInHand,
-	takenIn,
-	whyNotRun,
-} from './state.ts';
+import {createUpdate, followRun, hasStarted, replan, restart, type Flow} from '../plan/flow.ts';
+import {blockersOf, groupLines, lineAtCursor, reasonInHand, takenIn, whyNotRun, type GroupState} from './state.ts';
 
 type Next = Outcome<GroupState>;
 

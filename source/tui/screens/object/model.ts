@@ -1,16 +1,16 @@
 import type {SideRow} from '../../../core/drift/side-by-side.ts';
 import type {ObjectDrift} from '../../../core/drift/types.ts';
 import {counted} from '../../../core/text/plural.ts';
-import {bind, type Binding, moving} from '../../keys/binding.ts';
+import {bind, moving, type Binding} from '../../keys/binding.ts';
 import type {ObjectText, ReleaseName} from '../../state/effect.ts';
-import {follow, type Loading, notLoaded} from '../../state/loading.ts';
+import {follow, notLoaded, type Loading} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
 import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {halfOf, textRoom} from '../../state/pane-rows.ts';
+import {halfOf, textRoom, type TextPane} from '../../state/pane-rows.ts';
 import {releaseCrumbs, type Screen} from '../../state/screen.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {said, type SaidModel, type TextModel} from '../../state/text-model.ts';
-import {emptyPane, search, selectPane, showLine, type TextPane, withLines} from '../../state/text-pane.ts';
+import {emptyPane, search, selectPane, showLine, withLines} from '../../state/text-pane.ts';
 import {onTextVerb} from '../../state/text-screen.ts';
 import {toldTones} from '../../state/told-tones.ts';
 

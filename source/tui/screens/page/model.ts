@@ -1,12 +1,13 @@
 import type {RuleId} from '../../../core/explain/rule-id.ts';
 import {rows} from '../../../core/runbook/rows.ts';
 import {noteLines, type TeamNote} from '../../../core/runbook/team-note.ts';
-import {bind, type Binding, moving} from '../../keys/binding.ts';
-import {type Tone, type Toned, toned} from '../../state/model.ts';
+import {bind, moving, type Binding} from '../../keys/binding.ts';
+import {toned, type Tone, type Toned} from '../../state/model.ts';
 import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
+import type {PaneRoom, TextPane} from '../../state/pane-rows.ts';
 import type {Screen} from '../../state/screen.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
-import {emptyPane, type PaneModel, type PaneRoom, readOn, search, selectPane, type TextPane, withText} from '../../state/text-pane.ts';
+import {emptyPane, readOn, search, selectPane, withText, type PaneModel} from '../../state/text-pane.ts';
 
 const section = (title: string, ...texts: readonly string[]): readonly Toned[] => [toned(''), toned(title, 'strong'), ...texts.map(text => toned(text))];
 

@@ -1,6 +1,6 @@
+import {bind, moving, type Binding} from '../../keys/binding.ts';
 import {hasStarted, toggleBindings} from './flow.ts';
-import {bind, type Binding, moving} from '../../keys/binding.ts';
-import {blockersOf, isDeed, lineAtCursor, type PlanState, reasonInHand, runsHelm, undoOf, whyNotLeave, whyNotRun} from './state.ts';
+import {blockersOf, isDeed, lineAtCursor, reasonInHand, runsHelm, undoOf, whyNotLeave, whyNotRun, type PlanState} from './state.ts';
 
 const hasCommand = ({plan}: PlanState): boolean => plan.value?.steps.some(({command}) => command !== null) === true;
 

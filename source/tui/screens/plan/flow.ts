@@ -4,7 +4,7 @@ import type {StopReason} from '../../../core/plan/types.ts';
 import {bind, type Binding} from '../../keys/binding.ts';
 import type {Verb} from '../../keys/table.ts';
 import type {EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
-import {follow, type Loading, notLoaded} from '../../state/loading.ts';
+import {follow, notLoaded, type Loading} from '../../state/loading.ts';
 import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
 import type {Question} from '../../state/question.ts';
 import {moveCursor} from '../../state/scroll.ts';

@@ -1,10 +1,10 @@
 import {describeRequest} from '../../../actions/registry.ts';
-import {initialFlow} from './flow.ts';
 import {toned} from '../../state/model.ts';
 import {releaseCrumbs, type Screen} from '../../state/screen.ts';
 import {planBindings} from './bindings.ts';
-import {type PlanModel, selectPlan} from './select.ts';
-import {type PlanState, whyNotLeave} from './state.ts';
+import {initialFlow} from './flow.ts';
+import {selectPlan, type PlanModel} from './select.ts';
+import {whyNotLeave, type PlanState} from './state.ts';
 import {updatePlan} from './update.ts';
 
 export const planScreen: Screen<PlanState, PlanModel, Pick<PlanState, 'release' | 'goal' | 'word'>> = {

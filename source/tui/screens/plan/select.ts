@@ -1,25 +1,18 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {describeRequest, getAction} from '../../../actions/registry.ts';
-import {hasStarted} from './flow.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
 import {tellPlanned, type ToldPlan} from '../../../core/plan/tell-objects.ts';
 import type {Plan, PlannedObject} from '../../../core/plan/types.ts';
 import type {ToldRole} from '../../../core/print/told.ts';
 import {counted, plural} from '../../../core/text/plural.ts';
 import type {Glyph, Tone} from '../../state/model.ts';
-import {
-	goVerdict,
-	type RehearsedModel,
-	rehearsedModel,
-	saidOfRehearsal,
-	stopWords,
-	type Verdict,
-} from '../../state/rehearsed.ts';
+import {goVerdict, rehearsedModel, saidOfRehearsal, stopWords, type RehearsedModel, type Verdict} from '../../state/rehearsed.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {takenFields} from '../../state/taken-fields.ts';
 import type {SaidModel} from '../../state/text-model.ts';
-import {type RunModel, selectRun} from './run/select.ts';
-import {type PlanLine, planLines, type PlanState} from './state.ts';
+import {hasStarted} from './flow.ts';
+import {selectRun, type RunModel} from './run/select.ts';
+import {planLines, type PlanLine, type PlanState} from './state.ts';
 
 export type PlanLineModel =
 	| {readonly kind: 'member'; readonly number: string; readonly release: string; readonly deed: string; readonly verdict: string; readonly tone: Tone; readonly after: string; readonly current: boolean}

@@ -1,16 +1,11 @@
 import type {ActionOutcome} from '../../../actions/action.ts';
-import {type FlowState, hasStarted} from './flow.ts';
-import {tellPolicy} from '../../../core/plan/tell-policy.ts';
 import {changeKey, type ToldPlan} from '../../../core/plan/tell-objects.ts';
-import type {
-	Plan,
-	PlannedObject,
-	PlanStep,
-	StopReason,
-} from '../../../core/plan/types.ts';
+import {tellPolicy} from '../../../core/plan/tell-policy.ts';
+import type {Plan, PlannedObject, PlanStep, StopReason} from '../../../core/plan/types.ts';
 import {told, type ToldLine} from '../../../core/print/told.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {Word} from '../../state/word.ts';
+import {hasStarted, type FlowState} from './flow.ts';
 
 /** The state of an action that is planned and run on one release. */
 export type PlanState = FlowState<ToldPlan, ActionOutcome, string> & {

@@ -1,32 +1,22 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
-import {askToConfirm, createUpdate, type Flow, followRun, replan} from './flow.ts';
-import {joinAnd} from '../../../core/ledger/words.ts';
-import {counted} from '../../../core/text/plural.ts';
-import {takenFields} from '../../state/taken-fields.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
+import {joinAnd} from '../../../core/ledger/words.ts';
 import {contextToConfirm} from '../../../core/plan/context-to-confirm.ts';
 import {ownersToName} from '../../../core/plan/owners-to-name.ts';
 import type {ToldPlan} from '../../../core/plan/tell-objects.ts';
 import type {Plan, PlannedField} from '../../../core/plan/types.ts';
+import {counted} from '../../../core/text/plural.ts';
 import type {Verb} from '../../keys/table.ts';
 import type {EffectEvent, EffectRequest} from '../../state/effect.ts';
 import {copied} from '../../state/intent.ts';
 import {follow} from '../../state/loading.ts';
 import {ask, next, type Outcome} from '../../state/outcome.ts';
 import {confirmSteps, type Question} from '../../state/question.ts';
+import {takenFields} from '../../state/taken-fields.ts';
 import {askWord, otherLock} from '../../state/word.ts';
-import {
-	blockersOf,
-	isDeed,
-	lineAtCursor,
-	planLines,
-	type PlanState,
-	reasonInHand,
-	runsHelm,
-	undoOf,
-	whyNotRun,
-} from './state.ts';
+import {askToConfirm, createUpdate, followRun, replan, type Flow} from './flow.ts';
+import {blockersOf, isDeed, lineAtCursor, planLines, reasonInHand, runsHelm, undoOf, whyNotRun, type PlanState} from './state.ts';
 
 type Next = Outcome<PlanState>;
 

@@ -1,5 +1,5 @@
-import {findAction} from '../../../actions/registry.ts';
 import {parsePositionals} from '../../../actions/arguments.ts';
+import {findAction} from '../../../actions/registry.ts';
 import type {Verb} from '../../keys/table.ts';
 import {ask, next, type Outcome} from '../../state/outcome.ts';
 import {openPlan} from './choose.ts';

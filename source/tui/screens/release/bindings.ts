@@ -1,25 +1,10 @@
 import {listActions} from '../../../actions/registry.ts';
-import {bind, type Binding, moving} from '../../keys/binding.ts';
+import {bind, moving, type Binding} from '../../keys/binding.ts';
 import type {Tab} from '../../state/intent.ts';
-import {
-	decisionAtCursor,
-	type DecisionLine,
-	findingOf,
-	goalInHand,
-	goalOf,
-	optionInHand,
-} from './decision/lines.ts';
-import {blockAtCursor, blocksOf, isUnfolded} from './drift/lines.ts';
 import {revisionBefore} from './choose.ts';
-import {
-	chosenRevision,
-	type DriftTabName,
-	isDriftTab,
-	isPartTab,
-	isWatching,
-	type ReleaseState,
-	revisionsOf,
-} from './state.ts';
+import {decisionAtCursor, findingOf, goalInHand, goalOf, optionInHand, type DecisionLine} from './decision/lines.ts';
+import {blockAtCursor, blocksOf, isUnfolded} from './drift/lines.ts';
+import {chosenRevision, isDriftTab, isPartTab, isWatching, revisionsOf, type DriftTabName, type ReleaseState} from './state.ts';
 
 const tabKeys: readonly Binding[] = [
 	bind('next-tab'), bind('previous-tab'), bind('tab-decision'), bind('tab-history'), bind('tab-drift'), bind('tab-live'), bind('tab-values'), bind('tab-manifest'), bind('tab-hooks'), bind('tab-record'),

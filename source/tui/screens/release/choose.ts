@@ -9,7 +9,7 @@ import type {Surroundings} from '../../state/surroundings.ts';
 import {withText} from '../../state/text-pane.ts';
 import {compare} from './drift/model.ts';
 import {recordText} from './record.ts';
-import {chosenRevision, historyRows, isDriftTab, isPartTab, partOf, type ReleaseState, revisionsOf} from './state.ts';
+import {chosenRevision, historyRows, isDriftTab, isPartTab, partOf, revisionsOf, type ReleaseState} from './state.ts';
 
 type Next = Outcome<ReleaseState>;
 

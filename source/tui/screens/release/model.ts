@@ -1,16 +1,16 @@
-import {type Tab, tabDigits, tabs} from '../../state/intent.ts';
-import {type Tone, toned, type Toned} from '../../state/model.ts';
+import {tabDigits, tabs, type Tab} from '../../state/intent.ts';
+import {toned, type Tone, type Toned} from '../../state/model.ts';
 import {textRoom} from '../../state/pane-rows.ts';
 import {releaseCrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
 import {said, type SaidModel, type TextModel} from '../../state/text-model.ts';
 import {selectPane} from '../../state/text-pane.ts';
 import {releaseBindings} from './bindings.ts';
-import {type DecisionModel, selectDecision} from './decision/model.ts';
+import {selectDecision, type DecisionModel} from './decision/model.ts';
 import {selectDrift} from './drift/model.ts';
-import {type HistoryModel, selectHistory} from './history/model.ts';
+import {selectHistory, type HistoryModel} from './history/model.ts';
 import {recordText} from './record.ts';
-import {chosenRevision, initialRelease, isPartTab, type PartTabName, type ReleaseState, revisionsOf} from './state.ts';
+import {chosenRevision, initialRelease, isPartTab, revisionsOf, type PartTabName, type ReleaseState} from './state.ts';
 import {updateRelease} from './update.ts';
 
 export type ReleaseModel = {

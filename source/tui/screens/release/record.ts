@@ -1,7 +1,7 @@
 import type {Revision} from '../../../core/ledger/types.ts';
 import type {Fault, HelmReaction} from '../../../core/record/types.ts';
 import {bytes, percent} from '../../../core/text/numbers.ts';
-import {type Toned, toned} from '../../state/model.ts';
+import {toned, type Toned} from '../../state/model.ts';
 
 const label = (name: string): string => name.padEnd(16);
 const fact = (name: string, value: string | number | null): Toned => value === null ? toned(`${label(name)}·`, 'quiet') : toned(`${label(name)}${value}`);

@@ -4,10 +4,11 @@ import type {ToldLine} from '../../../core/print/told.ts';
 import type {Act} from '../../../core/report/acts.ts';
 import type {DriftText, Opened, PartName, PartText, ReleaseName} from '../../state/effect.ts';
 import type {Tab} from '../../state/intent.ts';
-import {type Loading, notLoaded} from '../../state/loading.ts';
+import {notLoaded, type Loading} from '../../state/loading.ts';
+import type {TextPane} from '../../state/pane-rows.ts';
 import {atTop, type ListPosition} from '../../state/scroll.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
-import {emptyPane, type TextPane} from '../../state/text-pane.ts';
+import {emptyPane} from '../../state/text-pane.ts';
 import type {Word} from '../../state/word.ts';
 
 /** The state of the Values, Manifest or Hooks tab. `of` identifies the revision and part that were loaded. */

@@ -1,19 +1,19 @@
 import type {Verb} from '../../keys/table.ts';
 import type {EffectEvent} from '../../state/effect.ts';
-import {type Tab, tabs} from '../../state/intent.ts';
+import {tabs, type Tab} from '../../state/intent.ts';
 import {follow} from '../../state/loading.ts';
 import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {textRoom} from '../../state/pane-rows.ts';
+import {textRoom, type TextPane} from '../../state/pane-rows.ts';
 import {settle} from '../../state/scroll.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
-import {readOn, search, type TextPane, withText} from '../../state/text-pane.ts';
+import {readOn, search, withText} from '../../state/text-pane.ts';
 import {askWord, otherLock} from '../../state/word.ts';
 import {onAct, onActionAnswer} from './act.ts';
 import {choose, openTab, reading, readingAgain, shown} from './choose.ts';
 import {onDecision} from './decision/model.ts';
 import {onCompared, onDrift} from './drift/model.ts';
 import {onHistory} from './history/model.ts';
-import {chosenRevision, historyRows, isDriftTab, isPartTab, isWatching, type PartTabName, type ReleaseState, revisionsOf} from './state.ts';
+import {chosenRevision, historyRows, isDriftTab, isPartTab, isWatching, revisionsOf, type PartTabName, type ReleaseState} from './state.ts';
 
 type Next = Outcome<ReleaseState>;
 

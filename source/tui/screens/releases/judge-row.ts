@@ -1,15 +1,15 @@
-import {isOverdue, type LockClock, staleThreshold} from '../../../core/ledger/lock-clock.ts';
+import {isOverdue, staleThreshold, type LockClock} from '../../../core/ledger/lock-clock.ts';
 import {isPending} from '../../../core/ledger/status.ts';
 import {millisecondsOf} from '../../../core/ledger/times.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
-import {type Urgency, urgencyOf} from '../../../core/ledger/urgency.ts';
+import {urgencyOf, type Urgency} from '../../../core/ledger/urgency.ts';
 import {duration} from '../../../core/text/times.ts';
 import type {Glyph} from '../../state/model.ts';
 
 /** The category of a release in the summary line. `needs` means that it needs attention. */
 export type RowKind = 'needs' | 'running' | 'fine' | 'gone' | 'helm2';
 
-export type RowVerdict = {readonly kind: RowKind; readonly glyph: Glyph; readonly status: string; readonly what: string};
+type RowVerdict = {readonly kind: RowKind; readonly glyph: Glyph; readonly status: string; readonly what: string};
 
 /** Default descriptions in Helm 3 and 4 that add nothing to the status. */
 const plain = new Set(['Install complete', 'Upgrade complete', 'Preparing upgrade', 'Initial install underway', 'Uninstallation complete', 'Deletion in progress (or silently failed)']);

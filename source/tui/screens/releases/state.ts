@@ -4,7 +4,7 @@ import type {ReleaseRow} from '../../../core/ledger/types.ts';
 import {urgencyOf, worstFirst} from '../../../core/ledger/urgency.ts';
 import {stateKey} from '../../../core/object/stored-object.ts';
 import type {Opened, ReleaseName, Releases} from '../../state/effect.ts';
-import {type Loading, notLoaded} from '../../state/loading.ts';
+import {notLoaded, type Loading} from '../../state/loading.ts';
 import {atTop, type ListPosition} from '../../state/scroll.ts';
 import type {Size} from '../../state/size.ts';
 

@@ -1,5 +1,5 @@
-import {findAction} from '../../../actions/registry.ts';
 import {parseGroupRequest} from '../../../actions/arguments.ts';
+import {findAction} from '../../../actions/registry.ts';
 import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
 import type {Verb} from '../../keys/table.ts';
@@ -10,7 +10,7 @@ import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
 import {moveCursor, settle} from '../../state/scroll.ts';
 import {lockClock, type ServerClock} from '../../state/server-clock.ts';
 import type {Surroundings} from '../../state/surroundings.ts';
-import {filtered, inOrder, listRows, movesBy, previewFits, releaseKey, type ReleasesState, rowKey, sorts} from './state.ts';
+import {filtered, inOrder, listRows, movesBy, previewFits, releaseKey, rowKey, sorts, type ReleasesState} from './state.ts';
 
 export const clockOf = ({releases}: ReleasesState, now: number): ServerClock => {
 	const {serverTime = null, serverTimeIsFloor = true} = releases.value?.listing ?? {};

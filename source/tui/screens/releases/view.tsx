@@ -1,10 +1,10 @@
 import {Box} from 'ink';
 import type {ReactElement} from 'react';
-import {shown, type Shown, words} from '../../../core/text/shown.ts';
+import {shown, words, type Shown} from '../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../core/text/width.ts';
 import {Lines} from '../../components/lines.tsx';
 import {paragraph} from '../../components/paragraph.ts';
-import {blankLine, gap, line, type LineSpec, type Piece, piece, spread} from '../../components/piece.ts';
+import {blankLine, gap, line, piece, spread, type LineSpec, type Piece} from '../../components/piece.ts';
 import {fitQualified} from '../../components/qualified.ts';
 import type {ShownModel} from '../../components/shown-model.ts';
 import {Wall, wallWidth} from '../../components/wall.tsx';

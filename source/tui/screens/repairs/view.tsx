@@ -3,7 +3,7 @@ import {words} from '../../../core/text/shown.ts';
 import {cursorPieces} from '../../components/cursor.ts';
 import {Lines} from '../../components/lines.tsx';
 import {paragraph} from '../../components/paragraph.ts';
-import {blankLine, gap, type LineSpec, piece, readableColumns, spread} from '../../components/piece.ts';
+import {blankLine, gap, piece, readableColumns, spread, type LineSpec} from '../../components/piece.ts';
 import {pinnedLines} from '../../components/pinned.ts';
 import {SaidView} from '../../components/said-view.tsx';
 import type {ShownModel, ViewProperties} from '../../components/shown-model.ts';

@@ -8,7 +8,6 @@ import {refusalOf} from '../../../../source/adapters/memory/apply/refusal.ts';
 import {compareObjects} from '../../../../source/core/drift/compare.ts';
 import {desiredOf} from '../../../../source/core/drift/desired.ts';
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
-import {sameValue} from '../../../../source/core/record/same-value.ts';
 import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
 import {noSurroundings} from '../../../../source/core/drift/fold.ts';
 import {folds} from '../../../../source/core/drift/folds/folds.ts';
@@ -20,6 +19,7 @@ import {manifestObjects} from '../../../../source/core/manifest/objects.ts';
 import {splitManifest} from '../../../../source/core/manifest/split.ts';
 import {readObjects} from '../../../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../../../source/core/record/decode-record.ts';
+import {sameValue} from '../../../../source/core/record/same-value.ts';
 import type {JsonValue, Release} from '../../../../source/core/record/types.ts';
 import {eachKind, healthyReleases} from '../../../core/drift/recorded.ts';
 

@@ -135,7 +135,7 @@ describe('readManagedFields', () => {
 });
 
 describe('readManagedFields on recorded objects', () => {
-	const folder = path.join(import.meta.dirname, '..', '..', '..', '..', 'fixtures', 'scenarios');
+	const folder = path.join(import.meta.dirname, '../../../../fixtures/scenarios');
 	const recorded = ['hand-edited-helm3', 'hand-edited-helm4', 'conflict-helm4', 'healthy-autoscaled-helm4', 'mixed-writers-helm3']
 		.filter(name => readdirSync(folder).includes(name))
 		.flatMap(name => parseAllDocuments(readFileSync(path.join(folder, name, 'objects.yaml'), 'utf8')).map(document => document.toJS() as JsonValue));

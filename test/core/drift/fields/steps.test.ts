@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {covers, sameValue} from '../../../../source/core/record/same-value.ts';
 import {isSameStep, valueAt} from '../../../../source/core/drift/fields/steps.ts';
+import {covers, sameValue} from '../../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 const object: JsonValue = {

@@ -1,13 +1,13 @@
 /** The differences of two whole objects and what folds say of each, without the comparison's ideas of merge keys and owners: items of lists are met by position. */
-import {sameValue} from '../../../../source/core/record/same-value.ts';
-import {isList, isMapping} from '../../../../source/core/record/json-kinds.ts';
-import {oursOf} from '../../../../source/core/drift/fields/ours.ts';
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
+import {oursOf} from '../../../../source/core/drift/fields/ours.ts';
 import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
 import {noSurroundings, type Fold, type FoldContext, type Surroundings} from '../../../../source/core/drift/fold.ts';
 import type {FieldPath} from '../../../../source/core/drift/path.ts';
 import type {RawChange} from '../../../../source/core/drift/types.ts';
 import {groupOf} from '../../../../source/core/manifest/address.ts';
+import {isList, isMapping} from '../../../../source/core/record/json-kinds.ts';
+import {sameValue} from '../../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 /** An object as stored and as it lives. */

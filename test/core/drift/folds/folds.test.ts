@@ -9,7 +9,7 @@ import {printPath} from '../../../../source/core/drift/path.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 import {differencesOf, explain, type Pair} from './differences.ts';
 
-const root = path.join(import.meta.dirname, '..', '..', '..', '..');
+const root = path.join(import.meta.dirname, '../../../..');
 const recordings = path.join(root, 'fixtures', 'defaults');
 
 const pairsOf = (file: string): readonly Pair[] => readFileSync(path.join(recordings, file), 'utf8').trimEnd().split('\n').map(line => JSON.parse(line) as Pair);

@@ -1,9 +1,9 @@
-import {isMapping} from '../../../../source/core/record/json-kinds.ts';
-import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
+import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
 import {nextWrites, type NextWrites} from '../../../../source/core/drift/next/next-writes.ts';
 import type {PlannedWrite, WriteContext} from '../../../../source/core/drift/next/types.ts';
 import type {FieldPath} from '../../../../source/core/drift/path.ts';
+import {isMapping} from '../../../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 export type Parts = Readonly<Record<string, JsonValue>>;

@@ -1,12 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {
-	contextOf,
-	judge,
-	liveOf,
-	words,
-	type Holder,
-	type Parts,
-} from './context.ts';
+import {contextOf, judge, liveOf, words, type Holder, type Parts} from './context.ts';
 
 const config = (data: Parts, metadata: Parts = {}): Parts => ({apiVersion: 'v1', kind: 'ConfigMap', metadata, data});
 const holds = (manager: string, operation: Holder[1], ...names: readonly string[]): Holder => [manager, operation, {'f:data': Object.fromEntries(names.map(name => [`f:${name}`, {}]))}];

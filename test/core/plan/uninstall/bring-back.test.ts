@@ -2,14 +2,7 @@
 import {describe, expect, it} from 'vitest';
 import {bringBackPlan} from '../../../../source/core/plan/uninstall/bring-back.ts';
 import {isUninstall} from '../../../../source/core/plan/uninstall/types.ts';
-import {
-	absentAt,
-	configMaps,
-	historyOf,
-	liveAt,
-	marks,
-	type Told,
-} from '../release.ts';
+import {absentAt, configMaps, historyOf, liveAt, marks, type Told} from '../release.ts';
 import {codesOf, factsOf, type Changes} from './facts.ts';
 
 const live = new Map([liveAt('ConfigMap/shop/web'), liveAt('ConfigMap/shop/more')]);

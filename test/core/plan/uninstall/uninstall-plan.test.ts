@@ -1,26 +1,9 @@
 /** What an uninstall is planned to do: what goes, what stays, what stops it and what is said of it. */
 import {describe, expect, it} from 'vitest';
-import {known} from '../../../../source/core/problem/known.ts';
-import {
-	absentAt,
-	configMaps,
-	historyOf,
-	hookOf,
-	liveAt,
-	marks,
-	objectOf,
-} from '../release.ts';
 import {uninstallPlan} from '../../../../source/core/plan/uninstall/uninstall-plan.ts';
-import {
-	type Changes,
-	changesOf,
-	codesOf,
-	factsOf,
-	helm3,
-	planOf,
-	policyOf,
-	served,
-} from './facts.ts';
+import {known} from '../../../../source/core/problem/known.ts';
+import {absentAt, configMaps, historyOf, hookOf, liveAt, marks, objectOf} from '../release.ts';
+import {changesOf, codesOf, factsOf, helm3, planOf, policyOf, served, type Changes} from './facts.ts';
 
 const kept = (policy: string, name = 'kept'): string => objectOf('v1', 'ConfigMap', name, `  annotations:\n    helm.sh/resource-policy: "${policy}"\n`);
 const claim = objectOf('v1', 'PersistentVolumeClaim', 'data');

@@ -1,15 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {applyJsonPatch} from '../../../../source/core/object/json-patch.ts';
-import {
-	changeOf,
-	deletionOf,
-	heldObject,
-	jsonPatchOf,
-	patchOf,
-	standingIn,
-	withoutStatus,
-} from '../../../../source/core/plan/writes/object-patch.ts';
 import {objectFile} from '../../../../source/core/plan/saved-plan.ts';
+import {changeOf, deletionOf, heldObject, jsonPatchOf, patchOf, standingIn, withoutStatus} from '../../../../source/core/plan/writes/object-patch.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 const name = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'};

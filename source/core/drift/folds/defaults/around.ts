@@ -1,5 +1,5 @@
-import type {JsonValue} from '../../../record/types.ts';
 import {isMapping, type Mapping} from '../../../record/json-kinds.ts';
+import type {JsonValue} from '../../../record/types.ts';
 import {valueAt} from '../../fields/steps.ts';
 import type {Around} from './types.ts';
 
@@ -16,7 +16,7 @@ export const at = (holder: Mapping, key: string): JsonValue => Object.hasOwn(hol
 export const mappingOf = (value: JsonValue | undefined): Mapping => value !== undefined && isMapping(value) ? value : {};
 
 /** Returns the field's ancestor at the given depth in the stored resource, or an empty object if there is none. */
-export const storedAbove = ({context, path}: Around, steps: number): Mapping => mappingOf(valueAt(context.desired, path.slice(0, steps))?.value);
+const storedAbove = ({context, path}: Around, steps: number): Mapping => mappingOf(valueAt(context.desired, path.slice(0, steps))?.value);
 
 const containerLists: ReadonlySet<string> = new Set(['containers', 'initContainers', 'ephemeralContainers']);
 

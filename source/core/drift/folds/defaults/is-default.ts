@@ -1,7 +1,7 @@
-import type {JsonValue} from '../../../record/types.ts';
 import {isSameQuantity} from '../../../quantity/quantity.ts';
-import {sameValue} from '../../../record/same-value.ts';
 import {isMapping} from '../../../record/json-kinds.ts';
+import {sameValue} from '../../../record/same-value.ts';
+import type {JsonValue} from '../../../record/types.ts';
 import {valueAt} from '../../fields/steps.ts';
 import {isLeftOut} from '../shapes/is-empty.ts';
 import {placeBelow} from '../shapes/place-of.ts';

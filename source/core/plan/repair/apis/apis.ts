@@ -6,8 +6,8 @@ import {offerOf} from '../offer.ts';
 import type {Fix} from '../types.ts';
 import {stop, unplanned} from '../words.ts';
 import {builtNext} from './built-next.ts';
-import {mapInNewRevision} from './new-revision.ts';
 import {mapInPlace} from './in-place.ts';
+import {mapInNewRevision} from './new-revision.ts';
 
 /** Considers only revisions that Helm's next operation has to load. */
 const blockedRecords = (facts: Facts): readonly number[] => [...new Set(builtNext(facts.history).flatMap(({revision}) => revision ?? []))]

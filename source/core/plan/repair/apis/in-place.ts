@@ -1,6 +1,6 @@
 import {isElsewhere} from '../../../ledger/elsewhere.ts';
-import {joinAnd} from '../../../ledger/words.ts';
 import type {Revision} from '../../../ledger/types.ts';
+import {joinAnd} from '../../../ledger/words.ts';
 import type {PlanStep} from '../../types.ts';
 import {recordPatch} from '../../writes/record-patch.ts';
 import {writeStep} from '../../writes/write-step.ts';

@@ -1,7 +1,7 @@
+import type {Revision} from '../../../ledger/types.ts';
 import {mapVersions, type Move, type ServedNow} from '../../../manifest/convert/map-versions.ts';
 import {isList, isMapping} from '../../../record/json-kinds.ts';
 import type {JsonValue} from '../../../record/types.ts';
-import type {Revision} from '../../../ledger/types.ts';
 import type {PlannedChange} from '../../types.ts';
 
 /** The result of migrating the API versions in one record's manifest and hooks. */

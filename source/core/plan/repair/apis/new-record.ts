@@ -5,7 +5,7 @@ import type {RecordPatch} from '../../types.ts';
 import {recordNameIn} from '../../writes/record-address.ts';
 import {changesIn} from '../../writes/record-patch.ts';
 
-export type NewRecord =
+type NewRecord =
 	| {readonly ok: true; readonly record: StoredRecord}
 	/** The payload would be `bytes` long, which exceeds the API server's size limit. */
 	| {readonly ok: false; readonly bytes: number};

@@ -1,6 +1,6 @@
+import {joinAnd} from '../../../ledger/words.ts';
 import type {Move} from '../../../manifest/convert/map-versions.ts';
 import {wasTakenAway} from '../../../manifest/successors.ts';
-import {joinAnd} from '../../../ledger/words.ts';
 import type {Stop} from '../../stops/stop.ts';
 import {recordWords, stop} from '../words.ts';
 import type {MappedRecord} from './map-record.ts';

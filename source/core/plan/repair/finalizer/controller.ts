@@ -3,7 +3,7 @@ import {isList, isMapping} from '../../../record/json-kinds.ts';
 import type {JsonValue} from '../../../record/types.ts';
 
 /** A workload that appears to handle a finalizer, with its ready and desired pod counts. */
-export type Controller = {readonly workload: string; readonly ready: number; readonly wanted: number};
+type Controller = {readonly workload: string; readonly ready: number; readonly wanted: number};
 
 /** The result of searching for a finalizer's controller. It also records whether some workloads could not be listed. */
 export type SeenController = {readonly found: readonly Controller[]; readonly unread: boolean};

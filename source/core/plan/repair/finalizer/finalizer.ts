@@ -7,7 +7,7 @@ import {openFinalizers} from '../../uninstall/finalizers.ts';
 import {changeOf, heldObject, patchOf} from '../../writes/object-patch.ts';
 import {writeStep} from '../../writes/write-step.ts';
 import {offerOf} from '../offer.ts';
-import type {Fix, FoundObject, PlannedRepair, RepairFacts} from '../types.ts';
+import type {Fix, FoundObject, PlannedRepair, RepairFacts, RepairOffer} from '../types.ts';
 import {stop, unplanned} from '../words.ts';
 import {guardOf} from './guards.ts';
 
@@ -68,15 +68,7 @@ const unfit = ({address, live}: FoundObject, finalizer: string): Stop | null => 
 /** Removes a finalizer from a terminating resource whose controller no longer exists. */
 export const finalizer: Fix = {
 	code: 'finalizer',
-	offers: facts => held(facts).map(({address, open, leaving}) => offerOf(facts, {
-		fix: 'finalizer',
-		title: `Remove ${open} from ${address}`,
-		risk: 'high',
-		evidence: [`${address} has been terminating since ${leaving}, waiting for ${open}`],
-		effect: `The resource is deleted. ${open} is responsible for ${guardOf(open)}. Do this only if its controller cannot be restored.`,
-		needs: null,
-		more: [`--object=${address}`, `--finalizer=${open}`],
-	})),
+	offers: finalizerOffers,
 	plan(repair) {
 		const {choice, live, unread} = repair;
 		const [found] = live;
@@ -95,3 +87,13 @@ export const finalizer: Fix = {
 
 /** Lists the finalizers on the release's terminating resources, except those that the control plane removes itself. */
 const held = (facts: Facts): ReadonlyArray<{readonly address: string; readonly open: string; readonly leaving: string}> => leavingOwned(facts).flatMap(({address, leaving}) => leaving.finalizers.filter(name => name.includes('/') && !name.startsWith('kubernetes.io/') && !name.includes('.kubernetes.io/')).map(open => ({address, open, leaving: leaving.since})));
+
+export const finalizerOffers = (facts: Facts): readonly RepairOffer[] => held(facts).map(({address, open, leaving}) => offerOf(facts, {
+		fix: 'finalizer',
+		title: `Remove ${open} from ${address}`,
+		risk: 'high',
+		evidence: [`${address} has been terminating since ${leaving}, waiting for ${open}`],
+		effect: `The resource is deleted. ${open} is responsible for ${guardOf(open)}. Do this only if its controller cannot be restored.`,
+		needs: null,
+		more: [`--object=${address}`, `--finalizer=${open}`],
+	}));

@@ -1,6 +1,6 @@
 import {isTyped} from '../../../drift/next/typed.ts';
-import {groupOf} from '../../../manifest/address.ts';
 import {joinAnd} from '../../../ledger/words.ts';
+import {groupOf} from '../../../manifest/address.ts';
 import {leavingOf} from '../../../ownership/owner-of.ts';
 import type {Stop} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';

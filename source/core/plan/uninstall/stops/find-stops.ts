@@ -1,14 +1,14 @@
-import {lockNotStale, helmUnfit, ownedElsewhere, uninstallMayRun} from '../../stops/others.ts';
+import {helmUnfit, lockNotStale, ownedElsewhere, uninstallMayRun} from '../../stops/others.ts';
 import {recordElsewhere} from '../../stops/records.ts';
 import type {Stop} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';
 import type {UninstallFacts} from '../facts.ts';
 import {mayHang} from './finalizers.ts';
-import {claimsMade, deletesForeign, losesData, unread} from './objects.ts';
 import {hookFailedBefore, hookObjects} from './hooks.ts';
 import {kindNotServed, manifestUnreadable} from './manifest.ts';
-import {alreadyUninstalled, badName, helm3DropsApplyMethod, helmDropsSequence, newestUnreadable, withoutInfo} from './records.ts';
 import {stillNeeded} from './needed.ts';
+import {claimsMade, deletesForeign, losesData, unread} from './objects.ts';
+import {alreadyUninstalled, badName, helm3DropsApplyMethod, helmDropsSequence, newestUnreadable, withoutInfo} from './records.ts';
 import {homeLeaving, rightsMissing} from './rights.ts';
 
 type FindStops = (facts: UninstallFacts, objects: readonly PlannedObject[]) => readonly Stop[];

@@ -1,6 +1,6 @@
+import {hookWords} from '../../hooks.ts';
 import {inTheWay, type HookRun} from '../../stops/hook-objects.ts';
 import type {Stop} from '../../stops/stop.ts';
-import {hookWords} from '../../hooks.ts';
 import {takenLast, type UninstallFacts} from '../facts.ts';
 import {hookMethod, keptHooks, runningHooks} from '../hooks.ts';
 

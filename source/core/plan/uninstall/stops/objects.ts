@@ -1,5 +1,5 @@
-import {groupOf} from '../../../manifest/address.ts';
 import {joinAnd} from '../../../ledger/words.ts';
+import {groupOf} from '../../../manifest/address.ts';
 import {counted} from '../../../text/plural.ts';
 import type {Stop} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';

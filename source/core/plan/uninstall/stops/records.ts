@@ -1,5 +1,5 @@
-import type {Stop} from '../../stops/stop.ts';
 import {newestOf} from '../../facts.ts';
+import type {Stop} from '../../stops/stop.ts';
 import {takenLast, whyNoUninstall, type UninstallFacts} from '../facts.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */

@@ -1,14 +1,14 @@
 import {getGroupSupport} from '../../../../actions/registry.ts';
-import {capitalised} from '../../../../core/plan/capitalised.ts';
-import {glyphOf, type RunModel} from '../../plan/run/select.ts';
 import {memberWords} from '../../../../core/group/ending.ts';
-import {groupBefore} from '../../../../core/group/outcome.ts';
-import type {GroupOutcome, MemberOutcome, MemberState} from '../../../../core/group/types.ts';
-import {placeWords} from '../../../../core/group/place.ts';
 import {leftIn} from '../../../../core/group/group-plan.ts';
+import {groupBefore} from '../../../../core/group/outcome.ts';
+import {placeWords} from '../../../../core/group/place.ts';
+import type {GroupOutcome, MemberOutcome, MemberState} from '../../../../core/group/types.ts';
+import {capitalised} from '../../../../core/plan/capitalised.ts';
 import {duration} from '../../../../core/text/times.ts';
 import type {Glyph, Tone} from '../../../state/model.ts';
 import type {Surroundings} from '../../../state/surroundings.ts';
+import {glyphOf, type RunModel} from '../../plan/run/select.ts';
 import type {GroupState} from '../state.ts';
 
 const marks: Readonly<Record<MemberState, {readonly glyph: Glyph | null; readonly tone: Tone}>> = {

@@ -1,19 +1,11 @@
 import type {ReactElement} from 'react';
 import {words} from '../../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../../core/text/width.ts';
+import {wrap} from '../../../../core/text/wrap.ts';
 import {cursorPieces} from '../../../components/cursor.ts';
 import {Lines} from '../../../components/lines.tsx';
-import {wrap} from '../../../../core/text/wrap.ts';
 import {paragraph} from '../../../components/paragraph.ts';
-import {
-	gap,
-	heading,
-	type LineSpec,
-	piece,
-	piecesWidth,
-	readableColumns,
-	spread,
-} from '../../../components/piece.ts';
+import {gap, heading, piece, piecesWidth, readableColumns, spread, type LineSpec} from '../../../components/piece.ts';
 import {noteLines, rehearsedLines} from '../../../components/rehearsed.ts';
 import type {ShownModel} from '../../../components/shown-model.ts';
 import {useGlyphs} from '../../../theme/context.ts';

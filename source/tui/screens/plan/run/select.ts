@@ -7,9 +7,9 @@ import type {WritePhase} from '../../../../core/plan/writes/outcome.ts';
 import {duration} from '../../../../core/text/times.ts';
 import type {Glyph, Tone} from '../../../state/model.ts';
 import type {Surroundings} from '../../../state/surroundings.ts';
-import {type PlanState, runsHelm} from '../state.ts';
+import {runsHelm, type PlanState} from '../state.ts';
 
-export type PhaseModel = {readonly glyph: Glyph | null; readonly tone: Tone; readonly text: string; readonly short: string};
+type PhaseModel = {readonly glyph: Glyph | null; readonly tone: Tone; readonly text: string; readonly short: string};
 
 export type RunModel = {
 	readonly kind: 'run';

@@ -1,19 +1,10 @@
-import {wrap} from '../../../../core/text/wrap.ts';
 import type {ReactElement} from 'react';
 import {words} from '../../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../../core/text/width.ts';
+import {wrap} from '../../../../core/text/wrap.ts';
 import {Lines} from '../../../components/lines.tsx';
 import {paragraph} from '../../../components/paragraph.ts';
-import {
-	blankLine,
-	gap,
-	heading,
-	line,
-	type LineSpec,
-	piece,
-	readableColumns,
-	spread,
-} from '../../../components/piece.ts';
+import {blankLine, gap, heading, line, piece, readableColumns, spread, type LineSpec} from '../../../components/piece.ts';
 import type {ShownModel} from '../../../components/shown-model.ts';
 import {useGlyphs} from '../../../theme/context.ts';
 import type {Glyphs} from '../../../theme/glyphs.ts';

@@ -1,13 +1,14 @@
+import type {Confidence} from '../../../../core/explain/confidence.ts';
 import {capital} from '../../../../core/ledger/words.ts';
 import {liveInWords} from '../../../../core/runbook/live-words.ts';
 import {noteLines} from '../../../../core/runbook/team-note.ts';
-import type {Confidence, Evidence, Finding, Option} from '../../../../core/runbook/types.ts';
+import type {Evidence, Finding, Option} from '../../../../core/runbook/types.ts';
 import {noun} from '../../../../core/text/plural.ts';
 import {ago} from '../../../../core/text/times.ts';
 import type {Verb} from '../../../keys/table.ts';
 import type {Opened} from '../../../state/effect.ts';
 import {copied} from '../../../state/intent.ts';
-import {type Glyph, glyphTone, type Tone} from '../../../state/model.ts';
+import {glyphTone, type Glyph, type Tone} from '../../../state/model.ts';
 import {ask, next, type Outcome} from '../../../state/outcome.ts';
 import {moveCursor} from '../../../state/scroll.ts';
 import type {Surroundings} from '../../../state/surroundings.ts';

@@ -1,11 +1,11 @@
 import type {ReactElement} from 'react';
-import {type Shown, words} from '../../../../core/text/shown.ts';
+import {words, type Shown} from '../../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../../core/text/width.ts';
 import {wrap} from '../../../../core/text/wrap.ts';
 import {cursorPieces} from '../../../components/cursor.ts';
 import {Lines} from '../../../components/lines.tsx';
 import {paragraph} from '../../../components/paragraph.ts';
-import {blankLine, gap, heading, type LineSpec, piece, piecesWidth, readableColumns, spread} from '../../../components/piece.ts';
+import {blankLine, gap, heading, piece, piecesWidth, readableColumns, spread, type LineSpec} from '../../../components/piece.ts';
 import {pinnedLines} from '../../../components/pinned.ts';
 import type {ShownModel} from '../../../components/shown-model.ts';
 import {useGlyphs} from '../../../theme/context.ts';

@@ -1,11 +1,6 @@
 import type {ToldLine, ToldRole} from '../../../../core/print/told.ts';
 import type {DriftText, ObjectBlock} from '../../../state/effect.ts';
-import type {
-	BlockLine,
-	DriftTabName,
-	ObjectsText,
-	ReleaseState,
-} from '../state.ts';
+import type {BlockLine, DriftTabName, ObjectsText, ReleaseState} from '../state.ts';
 
 const marks: Readonly<Partial<Record<ToldRole, string>>> = {good: '✔', attention: '▲', bad: '✖'};
 

@@ -1,16 +1,16 @@
 import {describeText} from '../../../../core/ledger/description.ts';
 import type {Revision} from '../../../../core/ledger/types.ts';
-import {type Act, actEnd} from '../../../../core/report/acts.ts';
+import {actEnd, type Act} from '../../../../core/report/acts.ts';
 import {ago, duration} from '../../../../core/text/times.ts';
 import type {Verb} from '../../../keys/table.ts';
-import {drawMachine, machineUse, type PathLine, pathLines} from '../../../state/machine.ts';
-import {type Tone, type Toned, toned} from '../../../state/model.ts';
+import {drawMachine, machineUse, pathLines, type PathLine} from '../../../state/machine.ts';
+import {toned, type Tone, type Toned} from '../../../state/model.ts';
 import {ask, next, type Outcome} from '../../../state/outcome.ts';
 import {moveCursor} from '../../../state/scroll.ts';
 import {serverNow} from '../../../state/server-clock.ts';
 import type {Surroundings} from '../../../state/surroundings.ts';
 import {choose, openDiff, openPlan, openTab, revisionBefore} from '../choose.ts';
-import {chosenRevision, historyRows, machineFrom, type ReleaseState, revisionsOf} from '../state.ts';
+import {chosenRevision, historyRows, machineFrom, revisionsOf, type ReleaseState} from '../state.ts';
 
 /** An action from the local journal, displayed between the revisions. */
 export type ActModel = {

@@ -1,11 +1,11 @@
 import {Box} from 'ink';
 import type {ReactElement} from 'react';
-import {shown, type Shown, words} from '../../../../core/text/shown.ts';
+import {shown, words, type Shown} from '../../../../core/text/shown.ts';
 import {fit, widthOf} from '../../../../core/text/width.ts';
 import {Lines} from '../../../components/lines.tsx';
 import {drawingLines} from '../../../components/machine.ts';
 import {paragraph} from '../../../components/paragraph.ts';
-import {blankLine, gap, line, type LineSpec, type Piece, piece} from '../../../components/piece.ts';
+import {blankLine, gap, line, piece, type LineSpec, type Piece} from '../../../components/piece.ts';
 import {pinnedLines} from '../../../components/pinned.ts';
 import type {ShownModel} from '../../../components/shown-model.ts';
 import {useGlyphs} from '../../../theme/context.ts';
