@@ -4,14 +4,14 @@ import process from 'node:process';
 import {gunzipSync} from 'node:zlib';
 import type {StoredRecord} from '../source/core/object/stored-object.ts';
 import {decodeRecord} from '../source/core/record/decode-record.ts';
-import {encodeRelease, payloadLimit} from '../source/core/record/encode.ts';
+import {encodeRelease, maxPayloadBytes} from '../source/core/record/encode.ts';
 
 const runs = 60;
 
 /** Generates a deterministic manifest that compresses about as well as a real one. */
-const manifestOf = (documents: number): string => {
+const generateManifest = (documents: number): string => {
 	let state = 42;
-	const word = (): string => {
+	const nextWord = (): string => {
 		state = ((state * 1_103_515_245) + 12_345) % 2_147_483_648;
 		return state.toString(36);
 	};
@@ -21,23 +21,23 @@ const manifestOf = (documents: number): string => {
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: web-${word()}
+  name: web-${nextWord()}
   labels:
     app.kubernetes.io/name: web
-    checksum/config: ${word()}${word()}${word()}
+    checksum/config: ${nextWord()}${nextWord()}${nextWord()}
 spec:
   replicas: ${index % 7}
   template:
     spec:
       containers:
-        - name: ${word()}
-          image: registry.example.com/${word()}/${word()}:${word()}
-          args: ["--flag=${word()}", "--other=${word()}"]
+        - name: ${nextWord()}
+          image: registry.example.com/${nextWord()}/${nextWord()}:${nextWord()}
+          args: ["--flag=${nextWord()}", "--other=${nextWord()}"]
 `).join('');
 };
 
-const releaseOf = (documents: number): string => {
-	const manifest = manifestOf(documents);
+const generateReleaseJson = (documents: number): string => {
+	const manifest = generateManifest(documents);
 	return JSON.stringify({
 		name: 'web',
 		info: {first_deployed: '2026-11-01T08:00:00Z', last_deployed: '2026-11-30T02:00:00Z', status: 'deployed', description: 'Upgrade complete'},
@@ -57,13 +57,13 @@ const releaseOf = (documents: number): string => {
 };
 
 /** Uses binary search to find a payload just below the size limit. */
-const largestPayload = (): string => {
+const findLargestPayload = (): string => {
 	let low = 100;
 	let high = 20_000;
 	let best = '';
 	while (high - low > 50) {
 		const middle = Math.floor((low + high) / 2);
-		const encoded = encodeRelease(releaseOf(middle));
+		const encoded = encodeRelease(generateReleaseJson(middle));
 		if (encoded.ok) {
 			best = encoded.payload;
 			low = middle;
@@ -75,7 +75,7 @@ const largestPayload = (): string => {
 	return best;
 };
 
-const medianOf = (work: () => void): number => {
+const measureMedianMs = (work: () => void): number => {
 	const times: number[] = [];
 	for (let run = 0; run < runs; run++) {
 		const start = performance.now();
@@ -83,11 +83,11 @@ const medianOf = (work: () => void): number => {
 		times.push(performance.now() - start);
 	}
 
-	return times.toSorted((one, other) => one - other)[runs / 2]!;
+	return times.toSorted((a, b) => a - b)[runs / 2]!;
 };
 
-const payload = largestPayload();
-const outer = Buffer.from(payload).toString('base64');
+const payload = findLargestPayload();
+const secretData = Buffer.from(payload).toString('base64');
 const record: StoredRecord = {
 	object: {
 		driver: 'secret',
@@ -103,26 +103,26 @@ const record: StoredRecord = {
 		writers: [],
 		origin: null,
 	},
-	payload: outer,
+	payload: secretData,
 	raw: '',
 };
 
-const bare = (): void => {
-	JSON.parse(gunzipSync(Buffer.from(Buffer.from(outer, 'base64').toString(), 'base64')).toString());
+const runBaseline = (): void => {
+	JSON.parse(gunzipSync(Buffer.from(Buffer.from(secretData, 'base64').toString(), 'base64')).toString());
 };
 
-const ours = (): void => {
-	const {fault} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
-	if (fault !== null) {
-		throw new Error(fault.message);
+const runDecodeRecord = (): void => {
+	const {fault: decodeError} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
+	if (decodeError !== null) {
+		throw new Error(decodeError.message);
 	}
 };
 
-const bareTime = medianOf(bare);
-const ourTime = medianOf(ours);
+const baselineMs = measureMedianMs(runBaseline);
+const decodeRecordMs = measureMedianMs(runDecodeRecord);
 const {sizes} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
-process.stdout.write(`decode of a ${payload.length} byte payload (limit ${payloadLimit}), ${sizes.json ?? 0} bytes of JSON, median of ${runs}
-  node:zlib and JSON.parse  ${bareTime.toFixed(1)} ms
-  decodeRecord              ${ourTime.toFixed(1)} ms  (base64, gzip checksum and length, types of all fields)
-  ratio                     ${(ourTime / bareTime).toFixed(2)}  (goal: within 4)
+process.stdout.write(`decode of a ${payload.length} byte payload (limit ${maxPayloadBytes}), ${sizes.json ?? 0} bytes of JSON, median of ${runs}
+  node:zlib and JSON.parse  ${baselineMs.toFixed(1)} ms
+  decodeRecord              ${decodeRecordMs.toFixed(1)} ms  (base64, gzip checksum and length, types of all fields)
+  ratio                     ${(decodeRecordMs / baselineMs).toFixed(2)}  (goal: within 4)
 `);

@@ -14,7 +14,7 @@ import {ensureTools} from '../test/cluster/harness/tools.ts';
 
 const runs = 3;
 const cli = path.join(import.meta.dirname, '../distribution/cli.js');
-const say = (line: string): void => {
+const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };
 
@@ -25,19 +25,19 @@ const documents = [
 	...Array.from({length: 40}, (_, index) => `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: app-${index}\nspec:\n  replicas: 0\n  selector:\n    matchLabels:\n      app: app-${index}\n  template:\n    metadata:\n      labels:\n        app: app-${index}\n    spec:\n      containers:\n        - name: app\n          image: registry.example.test/app:1.0.${index}\n          resources:\n            limits:\n              cpu: 0.5\n              memory: 128Mi\n`),
 ];
 
-type Cost = {readonly wall: number; readonly cpu: number; readonly drifted: string};
+type DriftMeasurement = {readonly wall: number; readonly cpu: number; readonly drifted: string};
 
 /** Converts a duration from the shell's `times`, such as `1m2.345s`, to seconds. */
-const seconds = (text: string): number => {
+const parseShellSeconds = (text: string): number => {
 	const [minutes = '0', rest = '0'] = text.replace('s', '').split('m');
 	return (Number(minutes) * 60) + Number(rest);
 };
 
-const median = (numbers: readonly number[]): number => numbers.toSorted((one, other) => one - other)[Math.floor(numbers.length / 2)]!;
+const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]!;
 
-const programs = await ensureTools(say);
+const programs = await ensureTools(log);
 const cluster = await startCluster(programs);
-const scratch = mkdtempSync(path.join(os.tmpdir(), 'helm-triage-drift-'));
+const temporaryDirectory = mkdtempSync(path.join(os.tmpdir(), 'helm-triage-drift-'));
 const environment = {
 	...process.env,
 	KUBECONFIG: cluster.kubeconfigs.admin,
@@ -45,11 +45,11 @@ const environment = {
 	KUBECTL: programs.kubectl,
 	CLI: cli,
 	NODE: process.execPath,
-	HOME: scratch,
+	HOME: temporaryDirectory,
 	PATH: `${path.dirname(programs.kubectl)}:${process.env['PATH'] ?? ''}`,
 };
 
-const shell = (command: string): string => {
+const runShell = (command: string): string => {
 	const {status, stdout, stderr} = spawnSync('bash', ['-c', command], {env: environment, encoding: 'utf8'});
 	if (status !== 0) {
 		throw new Error(`${command}: ${stderr}`);
@@ -59,40 +59,40 @@ const shell = (command: string): string => {
 };
 
 /** Measures a command regardless of its exit code. `count` extracts the number of drifted resources from its output. */
-const costOf = (command: string, count: (output: string) => number): Cost => {
-	const began = performance.now();
-	const {stdout} = spawnSync('bash', ['-c', `${command} > out.txt 2> err.txt; times`], {env: environment, cwd: scratch, encoding: 'utf8'});
-	const wall = performance.now() - began;
+const measureCommand = (command: string, count: (output: string) => number): DriftMeasurement => {
+	const startedAt = performance.now();
+	const {stdout} = spawnSync('bash', ['-c', `${command} > out.txt 2> err.txt; times`], {env: environment, cwd: temporaryDirectory, encoding: 'utf8'});
+	const wall = performance.now() - startedAt;
 	const [, children = ''] = stdout.trim().split('\n');
-	const cpu = children.split(' ').reduce((sum, text) => sum + (seconds(text) * 1000), 0);
-	return {wall, cpu, drifted: String(count(shell(`cat ${scratch}/out.txt`)))};
+	const cpu = children.split(' ').reduce((sum, text) => sum + (parseShellSeconds(text) * 1000), 0);
+	return {wall, cpu, drifted: String(count(runShell(`cat ${temporaryDirectory}/out.txt`)))};
 };
 
 try {
-	const chart = path.join(scratch, 'chart');
+	const chart = path.join(temporaryDirectory, 'chart');
 	mkdirSync(path.join(chart, 'templates'), {recursive: true});
 	writeFileSync(path.join(chart, 'Chart.yaml'), 'apiVersion: v2\nname: many\nversion: 1.0.0\n');
 	writeFileSync(path.join(chart, 'templates', 'all.yaml'), documents.join('---\n'));
-	shell(`"$HELM" install many ${chart} && "$KUBECTL" patch configmap config-7 --type=merge -p '{"data":{"KEY_0":"by-hand"}}'`);
+	runShell(`"$HELM" install many ${chart} && "$KUBECTL" patch configmap config-7 --type=merge -p '{"data":{"KEY_0":"by-hand"}}'`);
 
-	const differing = (output: string): number => (JSON.parse(output) as {summary: {differs: number}}).summary.differs;
-	const files = (output: string): number => output.match(/^diff /gmv)?.length ?? 0;
+	const countDrifted = (output: string): number => (JSON.parse(output) as {summary: {differs: number}}).summary.differs;
+	const countDiffFiles = (output: string): number => output.match(/^diff /gmv)?.length ?? 0;
 	const cases: ReadonlyArray<readonly [string, string, (output: string) => number]> = [
-		['drift', '"$NODE" "$CLI" drift many -o json --helm="$HELM"', differing],
-		['drift --server', '"$NODE" "$CLI" drift many --server -o json --helm="$HELM"', differing],
-		['helm get manifest | kubectl diff', '"$HELM" get manifest many | "$KUBECTL" diff -f -', files],
-		['… kubectl diff --server-side', '"$HELM" get manifest many | "$KUBECTL" diff --server-side --field-manager=helm --force-conflicts -f -', files],
+		['drift', '"$NODE" "$CLI" drift many -o json --helm="$HELM"', countDrifted],
+		['drift --server', '"$NODE" "$CLI" drift many --server -o json --helm="$HELM"', countDrifted],
+		['helm get manifest | kubectl diff', '"$HELM" get manifest many | "$KUBECTL" diff -f -', countDiffFiles],
+		['… kubectl diff --server-side', '"$HELM" get manifest many | "$KUBECTL" diff --server-side --field-manager=helm --force-conflicts -f -', countDiffFiles],
 	];
-	const rounds = Array.from({length: runs}, () => cases.map(([, command, count]) => costOf(command, count)));
-	const [first] = cases.map((_, index) => median(rounds.map(costs => costs[index]!.wall)));
-	const [firstCpu] = cases.map((_, index) => median(rounds.map(costs => costs[index]!.cpu)));
+	const rounds = Array.from({length: runs}, () => cases.map(([, command, count]) => measureCommand(command, count)));
+	const [baselineWall] = cases.map((_, index) => median(rounds.map(costs => costs[index]!.wall)));
+	const [baselineCpu] = cases.map((_, index) => median(rounds.map(costs => costs[index]!.cpu)));
 	for (const [index, [name]] of cases.entries()) {
 		const costs = rounds.map(round => round[index]!);
 		const wall = median(costs.map(cost => cost.wall));
 		const cpu = median(costs.map(cost => cost.cpu));
-		process.stdout.write(`${name.padEnd(34)} ${wall.toFixed(0).padStart(6)} ms ${(wall / first!).toFixed(1).padStart(5)}×   CPU ${cpu.toFixed(0).padStart(6)} ms ${(cpu / firstCpu!).toFixed(1).padStart(5)}×   reports ${costs[0]!.drifted} drifted\n`);
+		process.stdout.write(`${name.padEnd(34)} ${wall.toFixed(0).padStart(6)} ms ${(wall / baselineWall!).toFixed(1).padStart(5)}×   CPU ${cpu.toFixed(0).padStart(6)} ms ${(cpu / baselineCpu!).toFixed(1).padStart(5)}×   reports ${costs[0]!.drifted} drifted\n`);
 	}
 } finally {
 	await cluster.stop();
-	rmSync(scratch, {recursive: true, force: true});
+	rmSync(temporaryDirectory, {recursive: true, force: true});
 }

@@ -5,16 +5,16 @@ import path from 'node:path';
 import process from 'node:process';
 
 const names = readdirSync(import.meta.dirname).filter(name => name.endsWith('.ts') && name !== 'run.ts').map(name => path.parse(name).name);
-const [wanted, ...rest] = process.argv.slice(2);
-const chosen = wanted === undefined ? names : names.filter(name => name === wanted);
-if (chosen.length === 0) {
-	process.stderr.write(`Unknown benchmark "${wanted ?? ''}". Choose from: ${names.join(', ')}.\n`);
+const [requestedName, ...benchmarkArguments] = process.argv.slice(2);
+const selectedNames = requestedName === undefined ? names : names.filter(name => name === requestedName);
+if (selectedNames.length === 0) {
+	process.stderr.write(`Unknown benchmark "${requestedName ?? ''}". Choose from: ${names.join(', ')}.\n`);
 	process.exitCode = 2;
 }
 
-for (const name of chosen) {
+for (const name of selectedNames) {
 	process.stdout.write(`\n# ${name}\n`);
-	const {status} = spawnSync(process.execPath, [path.join(import.meta.dirname, `${name}.ts`), ...rest], {stdio: 'inherit'});
+	const {status} = spawnSync(process.execPath, [path.join(import.meta.dirname, `${name}.ts`), ...benchmarkArguments], {stdio: 'inherit'});
 	if (status !== 0) {
 		process.exitCode = 1;
 	}

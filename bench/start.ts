@@ -10,7 +10,7 @@ const runs = 21;
 const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 
 /** A small release Secret, as `kubectl get secret -o yaml` prints it. */
-const secret = (): string => {
+const buildSecretYaml = (): string => {
 	const release = {
 		name: 'api',
 		namespace: 'payments',
@@ -41,7 +41,7 @@ data:
 `;
 };
 
-const timeOf = (argv: readonly string[]): number => {
+const measureProcessMs = (argv: readonly string[]): number => {
 	const start = performance.now();
 	const {status} = spawnSync(process.execPath, argv, {stdio: 'ignore'});
 
@@ -58,7 +58,7 @@ const folder = mkdtempSync(path.join(tmpdir(), 'helm-triage-bench-'));
 
 try {
 	const file = path.join(folder, 'secret.yaml');
-	writeFileSync(file, secret());
+	writeFileSync(file, buildSecretYaml());
 	const cases: ReadonlyArray<readonly [string, readonly string[]]> = [
 		['node -e 0', ['-e', '0']],
 		['--version', [cli, '--version']],
@@ -68,7 +68,7 @@ try {
 		['list --demo', [cli, 'list', '--demo']],
 	];
 	// Interleave the runs so that load spikes affect all commands equally.
-	const rounds = Array.from({length: runs}, () => cases.map(([, argv]) => timeOf(argv)));
+	const rounds = Array.from({length: runs}, () => cases.map(([, argv]) => measureProcessMs(argv)));
 	const medians = cases.map((_, index) => median(rounds.map(times => times[index]!)));
 
 	for (const [index, [name]] of cases.entries()) {

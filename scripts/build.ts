@@ -3,7 +3,7 @@ import {globSync} from 'node:fs';
 import {cp, rm, writeFile} from 'node:fs/promises';
 import {build} from 'esbuild';
 import {bundleOptions} from './bundle-options.ts';
-import {bundledLicences} from './bundled-licences.ts';
+import {collectBundledLicenses} from './bundled-licences.ts';
 
 await rm('distribution', {recursive: true, force: true});
 
@@ -15,7 +15,7 @@ const {metafile} = await build({
 	metafile: true,
 });
 
-await writeFile('distribution/licences.txt', await bundledLicences(metafile));
+await writeFile('distribution/licences.txt', await collectBundledLicenses(metafile));
 await cp('fixtures/scenarios/demo', 'distribution/demo', {recursive: true});
 
 // Tests read the module graph to check what each command loads. It is not packaged.

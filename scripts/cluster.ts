@@ -9,18 +9,18 @@ import {startCluster} from '../test/cluster/harness/start.ts';
 import {k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
 import {ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
 
-const say = (line: string): void => {
+const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };
 
-const start = async (programs: Programs): Promise<void> => {
-	const begun = performance.now();
+const runUntilInterrupted = async (programs: Programs): Promise<void> => {
+	const startedAt = performance.now();
 	const cluster = await startCluster(programs);
-	say(`Cluster started in ${((performance.now() - begun) / 1000).toFixed(1)} s. Press Ctrl-C to stop it.`);
+	log(`Cluster started in ${((performance.now() - startedAt) / 1000).toFixed(1)} s. Press Ctrl-C to stop it.`);
 	process.stdout.write(`export KUBECONFIG=${cluster.kubeconfigs.admin}\nexport HELM3=${programs.helm3}\nexport HELM4=${programs.helm4}\nexport KUBECTL=${programs.kubectl}\n`);
 
 	const {promise, resolve} = Promise.withResolvers<void>();
-	const life = setInterval(() => undefined, 60_000);
+	const keepAlive = setInterval(() => undefined, 60_000);
 	for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
 		process.on(signal, () => {
 			resolve();
@@ -28,24 +28,24 @@ const start = async (programs: Programs): Promise<void> => {
 	}
 
 	await promise;
-	clearInterval(life);
+	clearInterval(keepAlive);
 	await cluster.stop();
 };
 
 try {
-	const programs = await ensureTools(say);
+	const programs = await ensureTools(log);
 	if (process.argv.includes(k9s.id)) {
 		await ensureTool(k9s);
 	}
 
 	if (!process.argv.includes('--build')) {
-		await start(programs);
+		await runUntilInterrupted(programs);
 	}
 } catch (error) {
 	if (!(error instanceof NoGo)) {
 		throw error;
 	}
 
-	say(error.message);
+	log(error.message);
 	process.exitCode = 4;
 }

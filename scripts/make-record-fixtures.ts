@@ -29,7 +29,7 @@ spec:
   replicas: 3
 `;
 
-const orders = JSON.stringify({
+const ordersReleaseJson = JSON.stringify({
 	name: 'orders-api',
 	info: {
 		first_deployed: '2026-08-02T10:14:51.118204Z',
@@ -54,7 +54,7 @@ const orders = JSON.stringify({
 	namespace: 'shop',
 });
 
-const payloadOf = (json: string): string => {
+const encodePayload = (json: string): string => {
 	const encoded = encodeRelease(json);
 	if (!encoded.ok) {
 		throw new RangeError(`The fixture is too large: ${encoded.bytes} bytes.`);
@@ -63,12 +63,12 @@ const payloadOf = (json: string): string => {
 	return encoded.payload;
 };
 
-const inBase64 = (text: string): string => Buffer.from(text).toString('base64');
+const toBase64 = (text: string): string => Buffer.from(text).toString('base64');
 
 /** A release Secret in YAML, as `kubectl get -o yaml` prints it. */
-const secret = (revision: number, status: string, json: string): string => `apiVersion: v1
+const buildSecretYaml = (revision: number, status: string, json: string): string => `apiVersion: v1
 data:
-  release: ${inBase64(payloadOf(json))}
+  release: ${toBase64(encodePayload(json))}
 kind: Secret
 metadata:
   creationTimestamp: "2026-10-01T16:42:07Z"
@@ -83,13 +83,13 @@ metadata:
 type: helm.sh/release.v1
 `;
 
-const revised = (revision: number, status: string, changes: Readonly<Record<string, JsonValue>>): string => secret(revision, status, rewriteJson(orders, [
+const buildRevisionYaml = (revision: number, status: string, changes: Readonly<Record<string, JsonValue>>): string => buildSecretYaml(revision, status, rewriteJson(ordersReleaseJson, [
 	{path: ['version'], value: revision},
 	{path: ['info', 'status'], value: status},
 	...Object.entries(changes).map(([key, value]) => ({path: key.split('.'), value})),
 ]));
 
-const minimal = JSON.stringify({
+const minimalReleaseJson = JSON.stringify({
 	name: 'beacon',
 	namespace: 'default',
 	version: 3,
@@ -102,16 +102,16 @@ const minimal = JSON.stringify({
 /** Go's gzip header followed by a stored block whose length does not match its complement. */
 const badDeflate = Buffer.from('1f8b08000000000002ff010500ffff0000', 'hex').toString('base64');
 
-const jsonFile = (value: unknown): string => `${JSON.stringify(value, null, '\t')}\n`;
+const formatJson = (value: unknown): string => `${JSON.stringify(value, null, '\t')}\n`;
 
 const files: Readonly<Record<string, string>> = {
-	'orders-api.v7.deployed.secret.yaml': secret(7, 'deployed', orders),
-	'orders-api.v8.failed.secret.yaml': revised(8, 'failed', {'info.description': 'Upgrade "orders-api" failed: context deadline exceeded'}),
-	'orders-api.v9.pending-rollback.secret.yaml': revised(9, 'pending-rollback', {'info.description': 'Rollback to 7'}),
-	'orders-api.v10.uninstalled.secret.yaml': revised(10, 'uninstalled', {'info.description': 'Uninstallation complete', 'info.deleted': '2026-10-02T08:00:00Z'}),
-	'orders-api.v11.helm4.secret.yaml': revised(11, 'deployed', {apply_method: 'ssa'}),
+	'orders-api.v7.deployed.secret.yaml': buildSecretYaml(7, 'deployed', ordersReleaseJson),
+	'orders-api.v8.failed.secret.yaml': buildRevisionYaml(8, 'failed', {'info.description': 'Upgrade "orders-api" failed: context deadline exceeded'}),
+	'orders-api.v9.pending-rollback.secret.yaml': buildRevisionYaml(9, 'pending-rollback', {'info.description': 'Rollback to 7'}),
+	'orders-api.v10.uninstalled.secret.yaml': buildRevisionYaml(10, 'uninstalled', {'info.description': 'Uninstallation complete', 'info.deleted': '2026-10-02T08:00:00Z'}),
+	'orders-api.v11.helm4.secret.yaml': buildRevisionYaml(11, 'deployed', {apply_method: 'ssa'}),
 	// A list without kind or type fields, and a body without hooks, templates or first_deployed.
-	'beacon.v3.bare-list.json': jsonFile({
+	'beacon.v3.bare-list.json': formatJson({
 		items: [{
 			metadata: {
 				name: 'sh.helm.release.v1.beacon.v3',
@@ -120,30 +120,30 @@ const files: Readonly<Record<string, string>> = {
 					name: 'beacon', owner: 'helm', status: 'deployed', version: '3',
 				},
 			},
-			data: {release: inBase64(payloadOf(minimal))},
+			data: {release: toBase64(encodePayload(minimalReleaseJson))},
 		}],
 	}),
-	'ingress.v1.bad-deflate.secret.json': jsonFile({
+	'ingress.v1.bad-deflate.secret.json': formatJson({
 		apiVersion: 'v1',
 		kind: 'Secret',
 		metadata: {name: 'sh.helm.release.v1.ingress.v1', namespace: 'dev', labels: {owner: 'helm', name: 'ingress'}},
 		type: 'helm.sh/release.v1',
-		data: {release: inBase64(badDeflate)},
+		data: {release: toBase64(badDeflate)},
 	}),
 	// Truncated in the middle of a base64 group, with no labels.
-	'web.v1.cut.secretlist.json': jsonFile({
+	'web.v1.cut.secretlist.json': formatJson({
 		apiVersion: 'v1',
 		kind: 'SecretList',
 		items: [{
 			metadata: {name: 'sh.helm.release.v1.web.v1', namespace: 'default', creationTimestamp: '2026-09-18T00:56:18Z'},
 			type: 'helm.sh/release.v1',
-			data: {release: inBase64(payloadOf(minimal).slice(0, 13))},
+			data: {release: toBase64(encodePayload(minimalReleaseJson).slice(0, 13))},
 		}],
 	}),
 	// Every layer decodes and both base64 strings end in a newline, but the content is not JSON.
 	'plain-text.v1.not-json.secret.yaml': `apiVersion: v1
 data:
-  release: ${inBase64(`${payloadOf('plain text\n')}\n`)}
+  release: ${toBase64(`${encodePayload('plain text\n')}\n`)}
 kind: Secret
 metadata:
   labels:

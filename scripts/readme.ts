@@ -8,17 +8,17 @@ import process from 'node:process';
 import {commands as registry} from '../source/cli/commands.ts';
 import {loadCommands} from '../source/cli/registry.ts';
 import {exitCodes} from '../source/cli/usage.ts';
-import {markdownTable as table, rowsMarkdown} from '../source/core/runbook/markdown.ts';
-import {rows} from '../source/core/runbook/rows.ts';
+import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/core/runbook/markdown.ts';
+import {runbookRules} from '../source/core/runbook/rows.ts';
 import {keyGroups, keyTable} from '../source/tui/keys/table.ts';
 
 /** Defaults to the output of `npm run build`. Override it with `--cli PATH`. */
 const cli = process.argv.includes('--cli') ? process.argv[process.argv.indexOf('--cli') + 1]! : 'distribution/cli.js';
 
-const code = (text: string): string => `\`${text}\``;
+const formatInlineCode = (text: string): string => `\`${text}\``;
 
 /** The output is reproducible because the demo clock always starts at the same time. */
-const printed = (arguments_: readonly string[]): string => {
+const captureConsoleBlock = (arguments_: readonly string[]): string => {
 	let text: string;
 	try {
 		text = execFileSync(process.execPath, [cli, ...arguments_], {encoding: 'utf8', env: {PATH: process.env['PATH']}, stdio: ['ignore', 'pipe', 'inherit']});
@@ -30,41 +30,41 @@ const printed = (arguments_: readonly string[]): string => {
 	return `\`\`\`console\n$ helm-triage ${arguments_.join(' ')}\n${text.trimEnd()}\n\`\`\``;
 };
 
-const keyName = (name: string): string => code(name === ' ' ? 'space' : name);
+const formatKeyName = (name: string): string => formatInlineCode(name === ' ' ? 'space' : name);
 
 const commands = await loadCommands(registry);
 
-const parts: Readonly<Record<string, () => string>> = {
-	commands: () => table(['command', 'description', 'output'], commands.map(({usage, summary, outputs}) => [usage.map(line => code(line)).join('<br>'), summary, outputs.map(output => code(output)).join(', ')])),
-	keys: () => table(['group', 'keys', 'action'], keyGroups.flatMap(group => Object.values(keyTable)
+const sections: Readonly<Record<string, () => string>> = {
+	commands: () => formatMarkdownTable(['command', 'description', 'output'], commands.map(({usage, summary, outputs}) => [usage.map(line => formatInlineCode(line)).join('<br>'), summary, outputs.map(output => formatInlineCode(output)).join(', ')])),
+	keys: () => formatMarkdownTable(['group', 'keys', 'action'], keyGroups.flatMap(group => Object.values(keyTable)
 		.filter(key => key.group === group)
-		.map(({keys, label}) => [group, keys.map(key => keyName(key)).join(' '), label]))),
-	runbook: () => rowsMarkdown(rows, new Map()),
-	exits: () => table(['exit code', 'when'], exitCodes.map(([number, meaning]) => [String(number), meaning])),
-	list: () => printed(['list', '--demo']),
-	triage: () => printed(['triage', 'payments/api', '--demo']),
-	drift: () => printed(['drift', 'shop/orders', '--demo']),
-	plan: () => printed(['rollback', 'payments/api', '--dry-run', '--demo']),
+		.map(({keys, label}) => [group, keys.map(key => formatKeyName(key)).join(' '), label]))),
+	runbook: () => formatRuleIndexMarkdown(runbookRules, new Map()),
+	exits: () => formatMarkdownTable(['exit code', 'when'], exitCodes.map(([number, meaning]) => [String(number), meaning])),
+	list: () => captureConsoleBlock(['list', '--demo']),
+	triage: () => captureConsoleBlock(['triage', 'payments/api', '--demo']),
+	drift: () => captureConsoleBlock(['drift', 'shop/orders', '--demo']),
+	plan: () => captureConsoleBlock(['rollback', 'payments/api', '--dry-run', '--demo']),
 };
 
 const file = 'readme.md';
 const before = readFileSync(file, 'utf8');
 let after = before;
-for (const [name, make] of Object.entries(parts)) {
+for (const [name, render] of Object.entries(sections)) {
 	const pattern = new RegExp(`(<!-- ${name} -->\n)[\\s\\S]*?(<!-- end -->)`, 'v');
 	if (!pattern.test(after)) {
 		throw new Error(`readme.md has no section between <!-- ${name} --> and <!-- end -->.`);
 	}
 
-	const text = make();
+	const text = render();
 	after = after.replace(pattern, (_match, begin: string, end: string) => `${begin}${text}\n${end}`);
 }
 
 /** Ages in seconds are not compared, because the demo clock advances while a command runs. */
-const withoutSeconds = (text: string): string => text.replaceAll(/\b\d{1,4} ?s\b/gv, 'N s');
+const maskSeconds = (text: string): string => text.replaceAll(/\b\d{1,4} ?s\b/gv, 'N s');
 
 if (process.argv.includes('--check')) {
-	if (withoutSeconds(after) !== withoutSeconds(before)) {
+	if (maskSeconds(after) !== maskSeconds(before)) {
 		process.stderr.write('readme.md is out of date. Run `npm run readme`.\n');
 		process.exitCode = 1;
 	}

@@ -5,8 +5,8 @@
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
-import {desiredOf} from '../source/core/drift/desired.ts';
-import {manifestObjects, type ManifestObject} from '../source/core/manifest/objects.ts';
+import {buildDesiredObject} from '../source/core/drift/desired.ts';
+import {resolveManifestObjects, type ManifestObject} from '../source/core/manifest/objects.ts';
 import {splitManifest} from '../source/core/manifest/split.ts';
 import {createStabiliser} from '../test/cluster/harness/stable.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
@@ -15,7 +15,7 @@ import {majors, openTrial, until, type Major, type Trial} from '../test/cluster/
 
 const folder = path.join(import.meta.dirname, '../fixtures/defaults');
 
-const say = (line: string): void => {
+const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };
 
@@ -24,18 +24,18 @@ const readLive = async (trial: Trial, {apiVersion, kind, namespace, name}: Manif
 	const [version, group] = apiVersion.split('/').toReversed();
 	const resource = group === undefined ? kind : `${kind}.${version}.${group}`;
 	const {stdout} = await trial.kubectl(['get', resource, name, '-o', 'json', '--show-managed-fields', ...namespace === null ? [] : [`--namespace=${namespace}`]]);
-	return withoutToken(JSON.parse(stdout) as LiveObject);
+	return redactToken(JSON.parse(stdout) as LiveObject);
 };
 
 /** The fields needed to keep service account tokens out of fixtures. */
 type LiveObject = {readonly type?: string; readonly data?: Readonly<Record<string, string>>};
 
-const withoutToken = (live: LiveObject): unknown => live.type === 'kubernetes.io/service-account-token'
+const redactToken = (live: LiveObject): unknown => live.type === 'kubernetes.io/service-account-token'
 	? {...live, data: Object.fromEntries(Object.keys(live.data ?? {}).map(key => [key, 'bmV1dHJhbA==']))}
 	: live;
 
 /** Waits for the autoscaler to set the replica count and for the PVC to be bound. */
-const settle = async (trial: Trial, release: string): Promise<void> => {
+const waitForControllers = async (trial: Trial, release: string): Promise<void> => {
 	const read = async (resource: string, field: string): Promise<string> => {
 		const {stdout} = await trial.kubectl(['get', resource, `${release}-${field.startsWith('.spec.r') ? 'scaled' : 'bound'}`, '-o', `jsonpath={${field}}`]);
 		return stdout;
@@ -45,34 +45,34 @@ const settle = async (trial: Trial, release: string): Promise<void> => {
 	await until('the PVC to be bound', async () => await read('persistentvolumeclaim', '.status.phase') === 'Bound');
 };
 
-const record = async (trial: Trial, chart: string, major: Major): Promise<void> => {
+const recordChart = async (trial: Trial, chart: string, major: Major): Promise<void> => {
 	const release = `${chart}${major}`;
 	await trial.helm(major, ['install', release, path.join(folder, 'charts', chart)]);
 	if (chart === 'least') {
-		await settle(trial, release);
+		await waitForControllers(trial, release);
 	}
 
 	const {stdout} = await trial.helm(major, ['get', 'manifest', release]);
 	const lines: string[] = [];
-	for (const object of manifestObjects(splitManifest(stdout), trial.namespace, null)) {
+	for (const object of resolveManifestObjects(splitManifest(stdout), trial.namespace, null)) {
 		const owner = {release, namespace: trial.namespace, namespaced: object.namespace !== null};
-		lines.push(JSON.stringify({desired: desiredOf(object.document.value, owner), live: await readLive(trial, object)}));
+		lines.push(JSON.stringify({desired: buildDesiredObject(object.document.value, owner), live: await readLive(trial, object)}));
 	}
 
 	const {text} = createStabiliser(Date.now(), {[trial.namespace]: 'shop'});
 	const file = `${chart}-helm${major}.jsonl`;
 	await writeFile(path.join(folder, file), lines.map(line => `${text(line)}\n`).join(''));
-	say(`${file}: ${lines.length} resources`);
+	log(`${file}: ${lines.length} resources`);
 };
 
-const programs = await ensureTools(say);
+const programs = await ensureTools(log);
 const cluster = await startCluster(programs);
 try {
 	for (const major of majors) {
 		for (const chart of ['least', 'odd']) {
 			const trial = await openTrial(programs, cluster.kubeconfigs.admin);
 			try {
-				await record(trial, chart, major);
+				await recordChart(trial, chart, major);
 			} finally {
 				await trial.end();
 			}

@@ -14,29 +14,29 @@ import {openTrial, type Major} from '../test/cluster/harness/trial.ts';
 import {incidents} from '../test/cluster/incidents/all.ts';
 import type {Incident} from '../test/cluster/incidents/incident.ts';
 
-const say = (line: string): void => {
+const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
 };
 
-const versionOf = (id: string): string => tools.find(tool => tool.id === id)!.version;
+const getToolVersion = (id: string): string => tools.find(tool => tool.id === id)!.version;
 
-type Where = {readonly kubeconfig: string; readonly cluster: Cluster};
+type RecordingTarget = {readonly kubeconfig: string; readonly cluster: Cluster};
 
-const record = async (incident: Incident, major: Major, programs: Programs, on: Where): Promise<string> => {
-	const trial = await openTrial(programs, on.kubeconfig);
+const recordIncident = async (incident: Incident, major: Major, programs: Programs, target: RecordingTarget): Promise<string> => {
+	const trial = await openTrial(programs, target.kubeconfig);
 	try {
 		await incident.make(trial, major);
-		const found = await on.cluster.discover(AbortSignal.timeout(10_000));
-		if (!found.ok) {
-			throw new Error(found.problem.message);
+		const discovery = await target.cluster.discover(AbortSignal.timeout(10_000));
+		if (!discovery.ok) {
+			throw new Error(discovery.problem.message);
 		}
 
 		const name = `${incident.name}-helm${major}`;
 		await writeRecording(trial, incident, major, {
 			folder: path.join('fixtures', 'scenarios', name),
-			kinds: found.value.kinds,
+			kinds: discovery.value.kinds,
 			serverTime: Date.now(),
-			versions: {helm: versionOf(`helm${major}`), kubernetes: versionOf('kube-apiserver')},
+			versions: {helm: getToolVersion(`helm${major}`), kubernetes: getToolVersion('kube-apiserver')},
 		});
 		return name;
 	} finally {
@@ -44,22 +44,22 @@ const record = async (incident: Incident, major: Major, programs: Programs, on: 
 	}
 };
 
-const wanted = new Set(process.argv.slice(2));
-const chosen = incidents.filter(({name, bulky}) => (wanted.has('--all') && !bulky) || wanted.has(name));
-if (chosen.length === 0) {
-	say(`Specify the incidents to record, or --all:\n${incidents.map(({name, story}) => `  ${name}: ${story.join('; ')}`).join('\n')}`);
+const requestedNames = new Set(process.argv.slice(2));
+const selectedIncidents = incidents.filter(({name, bulky}) => (requestedNames.has('--all') && !bulky) || requestedNames.has(name));
+if (selectedIncidents.length === 0) {
+	log(`Specify the incidents to record, or --all:\n${incidents.map(({name, story}) => `  ${name}: ${story.join('; ')}`).join('\n')}`);
 	process.exitCode = 2;
 } else {
-	const programs = await ensureTools(say);
+	const programs = await ensureTools(log);
 	const cluster = await startCluster(programs);
 	try {
 		const kubeconfig = cluster.kubeconfigs.admin;
 		const session = await sessionOn(kubeconfig);
-		for (const incident of chosen) {
+		for (const incident of selectedIncidents) {
 			for (const major of incident.majors) {
-				const begun = performance.now();
-				const name = await record(incident, major, programs, {kubeconfig, cluster: session.cluster!});
-				say(`recorded ${name} in ${((performance.now() - begun) / 1000).toFixed(1)} s`);
+				const startedAt = performance.now();
+				const name = await recordIncident(incident, major, programs, {kubeconfig, cluster: session.cluster!});
+				log(`recorded ${name} in ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
 			}
 		}
 	} finally {

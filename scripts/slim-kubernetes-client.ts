@@ -1,13 +1,13 @@
 import type {Plugin} from 'esbuild';
 
-const notThere = (...names: readonly string[]): string => `
+const buildThrowingStub = (...names: readonly string[]): string => `
 const leftOut = function () {
 	throw new Error('This part of the Kubernetes client is left out of the bundle');
 };
 export {${names.map(name => `leftOut as ${name}`).join(', ')}};
 `;
 
-const neverAsked = (name: string): string => `export class ${name} { isAuthProvider() { return false; } }`;
+const buildAuthProviderStub = (name: string): string => `export class ${name} { isAuthProvider() { return false; } }`;
 
 /**
  * Stubs for the imports of the Kubernetes client's `dist/config.js` that we never use.
@@ -16,28 +16,28 @@ const neverAsked = (name: string): string => `export class ${name} { isAuthProvi
  * explanatory error if it is called.
  */
 const stubs: Readonly<Record<string, string>> = {
-	undici: notThere('Agent', 'ProxyAgent'),
-	'js-yaml': notThere('load'),
-	hpagent: notThere('HttpProxyAgent', 'HttpsProxyAgent'),
-	socks: notThere('SocksClient'),
-	'./gen/index.js': notThere('createConfiguration', 'ServerConfiguration'),
-	'./middleware.js': notThere('setHeaderMiddleware'),
-	'./azure_auth.js': neverAsked('AzureAuth'),
-	'./gcp_auth.js': neverAsked('GoogleCloudPlatformAuth'),
-	'./oidc_auth.js': neverAsked('OpenIDConnectAuth'),
-	'./exec_auth.js': neverAsked('ExecAuth'),
+	undici: buildThrowingStub('Agent', 'ProxyAgent'),
+	'js-yaml': buildThrowingStub('load'),
+	hpagent: buildThrowingStub('HttpProxyAgent', 'HttpsProxyAgent'),
+	socks: buildThrowingStub('SocksClient'),
+	'./gen/index.js': buildThrowingStub('createConfiguration', 'ServerConfiguration'),
+	'./middleware.js': buildThrowingStub('setHeaderMiddleware'),
+	'./azure_auth.js': buildAuthProviderStub('AzureAuth'),
+	'./gcp_auth.js': buildAuthProviderStub('GoogleCloudPlatformAuth'),
+	'./oidc_auth.js': buildAuthProviderStub('OpenIDConnectAuth'),
+	'./exec_auth.js': buildAuthProviderStub('ExecAuth'),
 };
 
 /** The 19 modules for SOCKS proxy support are evaluated on first use instead of at startup. */
-const onFirstUse: Readonly<Record<string, string>> = {
+const lazyModules: Readonly<Record<string, string>> = {
 	'socks-proxy-agent': 'Object.defineProperty(exports, \'SocksProxyAgent\', {enumerable: true, get: () => require(\'socks-proxy-agent\').SocksProxyAgent});',
 };
 
 // Esbuild compiles this as a Go regular expression, which has no `v` flag.
 // eslint-disable-next-line require-unicode-regexp
-const everything = /./;
+const matchAllPattern = /./;
 
-const isOfConfig = (importer: string): boolean => importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
+const isClientConfigModule = (importer: string): boolean => importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
 
 /**
  * An esbuild plugin that shrinks the cluster connection chunk to a tenth of its size, saving about 140 ms of CPU time
@@ -46,18 +46,18 @@ const isOfConfig = (importer: string): boolean => importer.replaceAll('\\', '/')
 export const slimKubernetesClient: Plugin = {
 	name: 'slim-kubernetes-client',
 	setup({onResolve, onLoad}) {
-		onResolve({filter: everything}, ({path, importer, namespace, resolveDir}) => {
-			if (namespace !== 'file' || !isOfConfig(importer)) {
+		onResolve({filter: matchAllPattern}, ({path, importer, namespace, resolveDir}) => {
+			if (namespace !== 'file' || !isClientConfigModule(importer)) {
 				return undefined;
 			}
 
-			if (Object.hasOwn(onFirstUse, path)) {
+			if (Object.hasOwn(lazyModules, path)) {
 				return {path, namespace: 'on-first-use', sideEffects: false, pluginData: resolveDir};
 			}
 
 			return Object.hasOwn(stubs, path) ? {path, namespace: 'left-out', sideEffects: false} : undefined;
 		});
-		onLoad({filter: everything, namespace: 'left-out'}, ({path}) => ({contents: stubs[path]!, loader: 'js'}));
-		onLoad({filter: everything, namespace: 'on-first-use'}, ({path, pluginData}) => ({contents: onFirstUse[path]!, loader: 'js', resolveDir: pluginData as string}));
+		onLoad({filter: matchAllPattern, namespace: 'left-out'}, ({path}) => ({contents: stubs[path]!, loader: 'js'}));
+		onLoad({filter: matchAllPattern, namespace: 'on-first-use'}, ({path, pluginData}) => ({contents: lazyModules[path]!, loader: 'js', resolveDir: pluginData as string}));
 	},
 };

@@ -2,15 +2,15 @@
 import {createKubernetesCluster} from './adapters/kubernetes/cluster.ts';
 import {connect} from './adapters/kubernetes/connection.ts';
 import {createHelmKubeconfig} from './adapters/kubernetes/helm-kubeconfig.ts';
-import {createKinds} from './adapters/kubernetes/kinds.ts';
-import {createKubernetesLedgerStore} from './adapters/kubernetes/ledger-store.ts';
-import {createKubernetesLedgerWriter} from './adapters/kubernetes/ledger-writer.ts';
-import {embedAuthority} from './adapters/kubernetes/login.ts';
+import {createDiscoveryCache} from './adapters/kubernetes/kinds.ts';
+import {createKubernetesReleaseStore} from './adapters/kubernetes/ledger-store.ts';
+import {createKubernetesReleaseWriter} from './adapters/kubernetes/ledger-writer.ts';
+import {embedCertificateAuthority} from './adapters/kubernetes/login.ts';
 import {createKubernetesObjectWriter} from './adapters/kubernetes/object-writer.ts';
-import {resolvePlace} from './adapters/kubernetes/place.ts';
-import {lazyHelm} from './adapters/node/lazy-helm.ts';
-import type {Base} from './composition-local.ts';
-import type {World} from './composition-world.ts';
+import {resolveKubernetesTarget} from './adapters/kubernetes/place.ts';
+import {createLazyHelmRunner} from './adapters/node/lazy-helm.ts';
+import type {LocalServices} from './composition-local.ts';
+import type {Backend} from './composition-world.ts';
 import {ok, type Result} from './core/problem/problem.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 import type {TerminalSharing} from './ports/session.ts';
@@ -19,15 +19,15 @@ import type {TerminalSharing} from './ports/session.ts';
  * Creates the cluster backend without contacting the API server. The Helm adapter is loaded on first use.
  * Errors: `driver-unsupported`, `kubeconfig-invalid` and credential plugin errors.
  */
-export const clusterWorld = async (options: SessionOptions, {clock, files, redactor, trace}: Base): Promise<Result<World>> => {
+export const createClusterBackend = async (options: SessionOptions, {clock, files, redactor, trace}: LocalServices): Promise<Result<Backend>> => {
 	const {environment, requestTimeout} = options;
-	const place = resolvePlace(options, environment);
-	if (!place.ok) {
-		return place;
+	const location = resolveKubernetesTarget(options, environment);
+	if (!location.ok) {
+		return location;
 	}
 
-	const {context, server, namespace, allNamespaces, driver, helm: pin} = place.value;
-	const access = embedAuthority(place.value.access);
+	const {context, server, namespace, allNamespaces, driver, helm: helmConnection} = location.value;
+	const access = embedCertificateAuthority(location.value.access);
 	if (!access.ok) {
 		return access;
 	}
@@ -36,8 +36,8 @@ export const clusterWorld = async (options: SessionOptions, {clock, files, redac
 	const connection = connect({
 		access: access.value,
 		reloadAccess() {
-			const latest = resolvePlace({...options, context}, environment);
-			return latest.ok ? embedAuthority(latest.value.access) : latest;
+			const latest = resolveKubernetesTarget({...options, context}, environment);
+			return latest.ok ? embedCertificateAuthority(latest.value.access) : latest;
 		},
 		terminal,
 		requestTimeout,
@@ -60,32 +60,32 @@ export const clusterWorld = async (options: SessionOptions, {clock, files, redac
 		return credential;
 	}
 
-	const store = createKubernetesLedgerStore(connection.value, {driver, namespace});
-	const kinds = createKinds(connection.value);
+	const store = createKubernetesReleaseStore(connection.value, {driver, namespace});
+	const kinds = createDiscoveryCache(connection.value);
 	return ok({
-		world: 'cluster',
-		place: {
+		backend: 'cluster',
+		location: {
 			context,
 			server,
 			namespace,
 			allNamespaces,
 			mark: null,
-			helmFlags: pin.arguments,
+			helmFlags: helmConnection.arguments,
 		},
 		driver,
 		store,
-		writer: createKubernetesLedgerWriter(connection.value, store),
+		writer: createKubernetesReleaseWriter(connection.value, store),
 		objects: createKubernetesObjectWriter(connection.value, kinds),
-		cluster: createKubernetesCluster(connection.value, place.value, kinds),
+		cluster: createKubernetesCluster(connection.value, location.value, kinds),
 		terminal,
-		helm: lazyHelm(async () => {
-			const [{createHelmRunner}, {helmOutputFolder}] = await Promise.all([import('./adapters/helm/helm-runner.ts'), import('./adapters/node/state-folder.ts')]);
+		helm: createLazyHelmRunner(async () => {
+			const [{createHelmRunner}, {getHelmOutputDirectory}] = await Promise.all([import('./adapters/helm/helm-runner.ts'), import('./adapters/node/state-folder.ts')]);
 			return createHelmRunner({
 				helm: options.helm,
 				environment,
-				helmEnvironment: pin.environment,
+				helmEnvironment: helmConnection.environment,
 				kubeconfig: async signal => createHelmKubeconfig(login.current(), context, environment, signal),
-				outputFolder: helmOutputFolder(environment),
+				outputFolder: getHelmOutputDirectory(environment),
 				redact: redactor.text,
 			});
 		}),

@@ -1,16 +1,16 @@
 /** Config loading is a separate module so that `decode`, which needs no config, starts faster. */
-import {baseOf, type Base} from './composition-local.ts';
-import {noConfig, type Config} from './core/config/types.ts';
-import {fail, ok, type Problem, type Result} from './core/problem/problem.ts';
+import {createLocalServices, type LocalServices} from './composition-local.ts';
+import {defaultConfig, type Config} from './core/config/types.ts';
+import {fail, ok, type AppError, type Result} from './core/problem/problem.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 
 /** Even a large team's config file is only a few kilobytes. */
 const maxConfigBytes = 256 * 1024;
 
 /** Reports every read error other than an interruption as `config-invalid`. */
-const unusable = ({code, message}: Problem, named: boolean): Result<Config> => code === 'interrupted'
+const toConfigError = ({code, message}: AppError, explicit: boolean): Result<Config> => code === 'interrupted'
 	? fail(code, message)
-	: fail('config-invalid', message, named ? 'Pass another file to --config, or remove the flag.' : 'This is the default config file. Fix it, remove it, or choose another with --config.');
+	: fail('config-invalid', message, explicit ? 'Pass another file to --config, or remove the flag.' : 'This is the default config file. Fix it, remove it, or choose another with --config.');
 
 /**
  * Loads the `--config` file, or the default XDG config file if it exists. The demo ignores the default file, so that it
@@ -18,25 +18,25 @@ const unusable = ({code, message}: Problem, named: boolean): Result<Config> => c
  * Returns `config-invalid` if the file is unreadable, was requested but is missing, or has errors (reported with line
  * and column).
  */
-export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'>, {files, configFile}: Pick<Base, 'files' | 'configFile'>): Promise<Result<Config>> => {
-	const {config: named, demo} = options;
-	if (named === null && demo) {
-		return ok(noConfig);
+export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'>, {files, configFile}: Pick<LocalServices, 'files' | 'configFile'>): Promise<Result<Config>> => {
+	const {config: explicit, demo} = options;
+	if (explicit === null && demo) {
+		return ok(defaultConfig);
 	}
 
-	if (named === '-') {
+	if (explicit === '-') {
 		return fail('config-invalid', 'The config file cannot be standard input.', 'Pass a file path to --config.');
 	}
 
-	const file = named ?? configFile;
-	const read = await files.readInput(file, maxConfigBytes, new AbortController().signal);
-	if (!read.ok) {
-		return named === null && read.problem.code === 'not-found' ? ok(noConfig) : unusable(read.problem, named !== null);
+	const file = explicit ?? configFile;
+	const result = await files.readInput(file, maxConfigBytes, new AbortController().signal);
+	if (!result.ok) {
+		return explicit === null && result.problem.code === 'not-found' ? ok(defaultConfig) : toConfigError(result.problem, explicit !== null);
 	}
 
-	const {configOf} = await import('./core/config/config-of.ts');
-	return configOf(read.value, file);
+	const {parseConfigBytes: configOf} = await import('./core/config/config-of.ts');
+	return configOf(result.value, file);
 };
 
 /** Loads the config for commands that need no backend. Error: `config-invalid`. */
-export const composeConfig = async (options: SessionOptions): Promise<Result<Config>> => loadConfig(options, baseOf(options));
+export const loadStandaloneConfig = async (options: SessionOptions): Promise<Result<Config>> => loadConfig(options, createLocalServices(options));

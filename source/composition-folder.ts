@@ -1,13 +1,13 @@
 /** Wires up the file-based backends, including the demo. */
-import {demoFolder} from './adapters/directory/demo-folder.ts';
+import {findDemoFolder} from './adapters/directory/demo-folder.ts';
 import {filterDriver} from './adapters/directory/filter-driver.ts';
 import {openDirectory} from './adapters/directory/open.ts';
 import {createRecordedCluster} from './adapters/memory/recorded-cluster.ts';
-import {createMemoryWorld} from './adapters/memory/world.ts';
-import type {Base} from './composition-local.ts';
-import type {World} from './composition-world.ts';
+import {createMemoryBackend} from './adapters/memory/world.ts';
+import type {LocalServices} from './composition-local.ts';
+import type {Backend} from './composition-world.ts';
 import {fail, ok, type Result} from './core/problem/problem.ts';
-import type {LedgerStore} from './ports/ledger-store.ts';
+import type {ReleaseStore} from './ports/ledger-store.ts';
 import type {SessionOptions} from './ports/session-options.ts';
 import type {Session} from './ports/session.ts';
 
@@ -18,7 +18,7 @@ const maxFileBytes = 256 * 1024 * 1024;
  * Without `--driver`, both Secrets and ConfigMaps are read. `HELM_DRIVER` is ignored because it describes a cluster,
  * not these files.
  */
-const filterOf = async ({driver}: SessionOptions): Promise<Result<Session['driver']>> => {
+const resolveDriverFilter = async ({driver}: SessionOptions): Promise<Result<Session['driver']>> => {
 	if (driver === null) {
 		return ok(null);
 	}
@@ -27,11 +27,11 @@ const filterOf = async ({driver}: SessionOptions): Promise<Result<Session['drive
 	return resolveDriver(driver, {});
 };
 
-const filtered = (store: LedgerStore, driver: Session['driver']): LedgerStore => driver === null ? store : filterDriver(store, driver);
+const applyDriverFilter = (store: ReleaseStore, driver: Session['driver']): ReleaseStore => driver === null ? store : filterDriver(store, driver);
 
 /** Errors: `driver-unsupported`, `not-found`, `input-unreadable`. */
-const openPath = async (path: string, options: SessionOptions, {files}: Base) => {
-	const driver = await filterOf(options);
+const openInputPath = async (path: string, options: SessionOptions, {files}: LocalServices) => {
+	const driver = await resolveDriverFilter(options);
 	if (!driver.ok) {
 		return driver;
 	}
@@ -44,8 +44,8 @@ const openPath = async (path: string, options: SessionOptions, {files}: Base) =>
  * Opens a directory, file or standard input as a read-only backend. Errors: `driver-unsupported`, `not-found`,
  * `input-unreadable`.
  */
-export const folderWorld = async (path: string, options: SessionOptions, base: Base): Promise<Result<World>> => {
-	const opened = await openPath(path, options, base);
+export const createFileBackend = async (path: string, options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
+	const opened = await openInputPath(path, options, services);
 	if (!opened.ok) {
 		return opened;
 	}
@@ -53,8 +53,8 @@ export const folderWorld = async (path: string, options: SessionOptions, base: B
 	const {driver, name, store, recording, cluster} = opened.value;
 	const namespace = options.namespace ?? recording?.facts.namespace ?? 'default';
 	return ok({
-		world: 'folder',
-		place: {
+		backend: 'folder',
+		location: {
 			context: recording?.facts.context ?? null,
 			server: recording?.facts.server ?? null,
 			namespace,
@@ -63,13 +63,13 @@ export const folderWorld = async (path: string, options: SessionOptions, base: B
 			helmFlags: [],
 		},
 		driver,
-		store: filtered(store, driver),
+		store: applyDriverFilter(store, driver),
 		writer: null,
 		objects: null,
-		cluster: recording === null ? cluster(namespace) : createRecordedCluster(recording.load, base.clock, options.namespace),
+		cluster: recording === null ? cluster(namespace) : createRecordedCluster(recording.load, services.clock, options.namespace),
 		helm: null,
-		clock: base.clock,
-		files: base.files,
+		clock: services.clock,
+		files: services.files,
 	});
 };
 
@@ -77,8 +77,8 @@ export const folderWorld = async (path: string, options: SessionOptions, base: B
  * Loads a recorded cluster into a writable in-memory backend, and also returns its state. Errors: `driver-unsupported`,
  * `not-found`, `input-unreadable`.
  */
-export const liveScenario = async (path: string, options: SessionOptions, base: Base) => {
-	const opened = await openPath(path, options, base);
+export const createScenarioBackend = async (path: string, options: SessionOptions, services: LocalServices) => {
+	const opened = await openInputPath(path, options, services);
 	if (!opened.ok) {
 		return opened;
 	}
@@ -93,10 +93,10 @@ export const liveScenario = async (path: string, options: SessionOptions, base: 
 		return scenario;
 	}
 
-	const memory = createMemoryWorld(scenario.value, {clock: base.clock, namespace: options.namespace, driver});
-	const world: World = {
-		world: 'demo',
-		place: {
+	const memory = createMemoryBackend(scenario.value, {clock: services.clock, namespace: options.namespace, driver});
+	const backend: Backend = {
+		backend: 'demo',
+		location: {
 			context: recording.facts.context,
 			server: recording.facts.server,
 			namespace: options.namespace ?? recording.facts.namespace,
@@ -105,19 +105,19 @@ export const liveScenario = async (path: string, options: SessionOptions, base: 
 			helmFlags: [],
 		},
 		driver,
-		store: filtered(memory.store, driver),
+		store: applyDriverFilter(memory.store, driver),
 		writer: memory.writer,
 		objects: memory.objects,
 		cluster: memory.cluster,
 		helm: memory.helm,
 		clock: memory.clock,
 		// The demo reads input files from disk but writes only to memory.
-		files: {...memory.files, readInput: base.files.readInput},
+		files: {...memory.files, readInput: services.files.readInput},
 	};
-	return ok({world, memory});
+	return ok({backend, memory});
 };
 
-export const demoWorld = async (options: SessionOptions, base: Base): Promise<Result<World>> => {
-	const live = await liveScenario(demoFolder(), options, base);
-	return live.ok ? ok(live.value.world) : live;
+export const createDemoBackend = async (options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
+	const live = await createScenarioBackend(findDemoFolder(), options, services);
+	return live.ok ? ok(live.value.backend) : live;
 };

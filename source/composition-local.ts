@@ -1,8 +1,8 @@
 /** Wires up the services that need no backend, which is all that `decode` uses. */
 import {systemClock} from './adapters/node/clock.ts';
-import {defaultConfigFile} from './adapters/node/config-file.ts';
+import {getDefaultConfigPath} from './adapters/node/config-file.ts';
 import {createFileSystem} from './adapters/node/file-system.ts';
-import {newSessionKey} from './adapters/node/session-key.ts';
+import {generateSessionKey} from './adapters/node/session-key.ts';
 import {createRedactor} from './core/redact/create-redactor.ts';
 import type {Redactor} from './core/redact/redactor.ts';
 import type {Clock} from './ports/clock.ts';
@@ -11,29 +11,29 @@ import type {SessionOptions} from './ports/session-options.ts';
 import type {Session} from './ports/session.ts';
 
 /** A fixed key keeps the demo's fingerprints stable in screenshots and tests. The demo has no real secrets. */
-const demoKey = new TextEncoder().encode('the fingerprints of the demo');
+const demoFingerprintKey = new TextEncoder().encode('the fingerprints of the demo');
 
 /** Services of the local machine, shared by all backends. */
-export type Base = {
+export type LocalServices = {
 	readonly clock: Clock;
 	readonly files: FileSystem;
 	/** The config file path to use without `--config`. */
 	readonly configFile: string;
 	readonly redactor: Redactor;
 	/** Appends a line to the trace file. Null without `--trace`. */
-	readonly trace: ((asked: string, answered: string) => void) | null;
+	readonly trace: ((request: string, response: string) => void) | null;
 };
 
-export const baseOf = (options: SessionOptions): Base => ({
+export const createLocalServices = (options: SessionOptions): LocalServices => ({
 	clock: systemClock,
 	files: createFileSystem(options.environment),
-	configFile: defaultConfigFile(options.environment),
-	redactor: createRedactor(options.demo ? demoKey : newSessionKey),
+	configFile: getDefaultConfigPath(options.environment),
+	redactor: createRedactor(options.demo ? demoFingerprintKey : generateSessionKey),
 	trace: null,
 });
 
 /** Creates a minimal session with file access and a redactor, without loading a backend. */
-export const composeLocal = async (options: SessionOptions): Promise<Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes'>> => {
-	const {files, redactor} = baseOf(options);
+export const createLocalSession = async (options: SessionOptions): Promise<Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes'>> => {
+	const {files, redactor} = createLocalServices(options);
 	return {files, redactor, maxDecodedBytes: options.maxDecodedBytes};
 };

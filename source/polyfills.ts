@@ -10,7 +10,7 @@ import process from 'node:process';
 import tls from 'node:tls';
 
 /** Where Debian, Red Hat, SUSE, and Alpine or macOS keep the system's CA bundle. */
-const systemBundles = [
+const systemCaBundlePaths = [
 	'/etc/ssl/certs/ca-certificates.crt',
 	'/etc/pki/tls/certs/ca-bundle.crt',
 	'/etc/ssl/ca-bundle.pem',
@@ -25,7 +25,7 @@ const readFirstExisting = (...files: ReadonlyArray<string | undefined>): string[
 // Unlike the built-in, this cannot read the macOS keychain or the Windows certificate store.
 (tls as Partial<typeof tls>).getCACertificates ??= (type = 'default'): string[] => {
 	if (type === 'system') {
-		return readFirstExisting(process.env['SSL_CERT_FILE'], ...systemBundles);
+		return readFirstExisting(process.env['SSL_CERT_FILE'], ...systemCaBundlePaths);
 	}
 
 	const extra = readFirstExisting(process.env['NODE_EXTRA_CA_CERTS']);

@@ -2,11 +2,11 @@ import {mkdir, mkdtemp, readdir, readFile, rm, writeFile} from 'node:fs/promises
 import os from 'node:os';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {composeConfig} from '../source/composition-config.ts';
-import {composeLocal} from '../source/composition-local.ts';
-import {compose} from '../source/composition.ts';
-import {noConfig} from '../source/core/config/types.ts';
-import {changeOf} from '../source/core/plan/writes/object-patch.ts';
+import {loadStandaloneConfig} from '../source/composition-config.ts';
+import {createLocalSession} from '../source/composition-local.ts';
+import {createSession} from '../source/composition.ts';
+import {defaultConfig} from '../source/core/config/types.ts';
+import {buildFieldChange} from '../source/core/plan/writes/object-patch.ts';
 import type {JsonValue} from '../source/core/record/types.ts';
 import type {SessionOptions} from '../source/ports/session-options.ts';
 import type {Session} from '../source/ports/session.ts';
@@ -39,10 +39,10 @@ describe('the demo', () => {
 	it('is a cluster of its own, marked in every header, whose clock starts at the recording\'s time', async () => {
 		const session = await composed({demo: true});
 		expect(session).toMatchObject({
-			world: 'demo',
+			backend: 'demo',
 			driver: null,
 			readOnly: false,
-			place: {
+			location: {
 				context: 'demo',
 				server: 'https://demo.invalid:6443',
 				namespace: 'payments',
@@ -78,11 +78,11 @@ describe('the demo', () => {
 			readOnly: true,
 			staleAfter: 60,
 			clientDead: 'the runner was killed',
-			place: {namespace: 'shop', allNamespaces: false},
+			location: {namespace: 'shop', allNamespaces: false},
 		});
 		expect(await namesIn(session)).toEqual(['kube-system/old-metrics', 'legacy/wiki']);
 		const all = await composed({demo: true, namespace: 'shop', allNamespaces: true});
-		expect(all.place).toMatchObject({namespace: 'shop', allNamespaces: true});
+		expect(all.location).toMatchObject({namespace: 'shop', allNamespaces: true});
 	});
 
 	it('has the same fingerprints in every run', async () => {
@@ -102,10 +102,10 @@ describe('a folder', () => {
 		await writeFile(path.join(home, 'nothing.yaml'), '');
 		const session = await composed({from: home});
 		expect(session).toMatchObject({
-			world: 'folder',
+			backend: 'folder',
 			readOnly: true,
 			helm: null,
-			place: {
+			location: {
 				context: null,
 				server: null,
 				namespace: 'default',
@@ -117,7 +117,7 @@ describe('a folder', () => {
 
 	it('that is a recorded cluster knows its cluster too', async () => {
 		const session = await composed({from: demoFolder, namespace: 'shop'});
-		expect(session).toMatchObject({world: 'folder', readOnly: true, place: {context: 'demo', mark: 'snapshot of demo', allNamespaces: false}});
+		expect(session).toMatchObject({backend: 'folder', readOnly: true, location: {context: 'demo', mark: 'snapshot of demo', allNamespaces: false}});
 		expect(await session.cluster!.identity(never)).toMatchObject({ok: true, value: {context: 'demo', namespace: 'shop'}});
 		const discovery = await session.cluster!.discover(never);
 		expect(discovery.ok && discovery.value.kinds.some(({kind}) => kind === 'Deployment')).toBe(true);
@@ -153,7 +153,7 @@ describe('what cannot be opened', () => {
 		['a cluster without a kubeconfig', {}, 'kubeconfig-invalid'],
 		['a kubeconfig that is not there', {kubeconfig: '/nowhere/at/all'}, 'kubeconfig-invalid'],
 	] as const)('%s', async (_what, options, code) => {
-		expect(await compose(optionsWith(options))).toMatchObject({ok: false, problem: {code}});
+		expect(await createSession(optionsWith(options))).toMatchObject({ok: false, problem: {code}});
 	});
 });
 
@@ -170,10 +170,10 @@ describe('a cluster', () => {
 		}));
 		const session = await composed({kubeconfig});
 		expect(session).toMatchObject({
-			world: 'cluster',
+			backend: 'cluster',
 			driver: 'secret',
 			readOnly: false,
-			place: {
+			location: {
 				context: 'prod-eu',
 				server: 'https://127.0.0.1:1',
 				namespace: 'payments',
@@ -181,7 +181,7 @@ describe('a cluster', () => {
 				mark: null,
 			},
 		});
-		expect(session.place.helmFlags).toContain(`--kubeconfig=${kubeconfig}`);
+		expect(session.location.helmFlags).toContain(`--kubeconfig=${kubeconfig}`);
 	});
 });
 
@@ -200,7 +200,7 @@ describe('the trace', () => {
 		};
 		await session.cluster!.identity(never);
 		await session.cluster!.discover(never);
-		await session.cluster!.look(api, never);
+		await session.cluster!.getMetadata(api, never);
 		await session.cluster!.read([api, {...api, name: 'gone'}], never);
 		await session.cluster!.list({
 			apiVersion: 'v1',
@@ -260,7 +260,7 @@ describe('the trace', () => {
 		};
 
 		const before = await live();
-		const content = {changes: [changeOf(before, ['metadata', 'annotations', 'note'], 'green-kettle-17')!], disowned: [], owned: []};
+		const content = {changes: [buildFieldChange(before, ['metadata', 'annotations', 'note'], 'green-kettle-17')!], disowned: [], owned: []};
 		expect(await objects!.patch(before, content)).toMatchObject({ok: true});
 		expect(await objects!.patch(before, content)).toMatchObject({ok: false, problem: {code: 'moved'}});
 		expect(await objects!.remove(before, 'Background')).toMatchObject({ok: false, problem: {code: 'moved'}});
@@ -293,7 +293,7 @@ describe('the trace', () => {
 
 describe('what needs no world', () => {
 	it('gets files and a redactor', async () => {
-		const local = await composeLocal(optionsWith({maxDecodedBytes: 7}));
+		const local = await createLocalSession(optionsWith({maxDecodedBytes: 7}));
 		expect(local.maxDecodedBytes).toBe(7);
 		expect(local.redactor.text('plain')).toBe('plain');
 		expect(await local.files.readInput(home, 1, never)).toMatchObject({ok: false, problem: {code: 'usage'}});
@@ -308,7 +308,7 @@ describe('the config file', () => {
 		return file;
 	};
 
-	const configOf = async (options: Partial<SessionOptions>) => composeConfig(optionsWith(options));
+	const configOf = async (options: Partial<SessionOptions>) => loadStandaloneConfig(optionsWith(options));
 
 	it('is the one that is named, else that of the XDG config folder, else that below the home folder', async () => {
 		const named = await write('named.yaml', 'protected: {contexts: [named]}');
@@ -331,7 +331,7 @@ describe('the config file', () => {
 
 	it('may be missing where none is named, and must be there where one is', async () => {
 		const environment = {XDG_CONFIG_HOME: path.join(home, 'none')};
-		expect(await configOf({environment})).toEqual({ok: true, value: noConfig});
+		expect(await configOf({environment})).toEqual({ok: true, value: defaultConfig});
 		expect(await configOf({environment, config: path.join(home, 'none.yaml')})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: `There is no file ${path.join(home, 'none.yaml')}.`}});
 		expect(await configOf({environment, config: '-'})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: 'The config file cannot be standard input.'}});
 		expect(await configOf({environment, config: home})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: expect.stringContaining('is a folder') as string}});
@@ -341,7 +341,7 @@ describe('the config file', () => {
 	it('that has a fault stops every world before it is opened', async () => {
 		const config = await write('wrong.yaml', 'drift: {ignore: 1}');
 		for (const options of [{demo: true}, {from: path.join(home, 'nothing')}, {}]) {
-			expect(await compose(optionsWith({config, ...options}))).toMatchObject({ok: false, problem: {code: 'config-invalid', message: `${config}:1:17: drift.ignore is the number 1; it has to be a list`}});
+			expect(await createSession(optionsWith({config, ...options}))).toMatchObject({ok: false, problem: {code: 'config-invalid', message: `${config}:1:17: drift.ignore is the number 1; it has to be a list`}});
 		}
 	});
 });
@@ -349,15 +349,15 @@ describe('the config file', () => {
 describe('another run of helm-triage', () => {
 	it('is told to look at the same place', async () => {
 		const [demo, folder] = await Promise.all([composed({demo: true}), composed({from: demoFolder})]);
-		expect(demo.ownFlags).toEqual(['--demo']);
-		expect(folder.ownFlags).toEqual([`--from=${demoFolder}`]);
+		expect(demo.connectionFlags).toEqual(['--demo']);
+		expect(folder.connectionFlags).toEqual([`--from=${demoFolder}`]);
 	});
 });
 
 describe('a name that a Secret holds too', () => {
 	it('stays readable where it is the context, a namespace or a release', async () => {
 		const session = await composed({demo: true});
-		const {redactor, place} = session;
+		const {redactor, location: place} = session;
 		await valueOf(listReleases(session, {namespace: null, check: false}, never));
 		for (const name of [place.context, place.namespace, 'monitoring', 'web-pr-1482']) {
 			redactor.learn(name!);

@@ -1,11 +1,11 @@
 import {Buffer} from 'node:buffer';
-import {compose} from '../../source/composition.ts';
+import {createSession} from '../../source/composition.ts';
 import {encodeRelease} from '../../source/core/record/encode.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Session} from '../../source/ports/session.ts';
-import type {Made} from './shapes.ts';
+import type {GeneratedRevision} from './shapes.ts';
 
-const record = (revision: number, {manifest, config, chart = {}, hooks = [], notes = ''}: Made): JsonValue => {
+const buildReleaseSecret = (revision: number, {manifest, config, chart = {}, hooks = [], notes = ''}: GeneratedRevision): JsonValue => {
 	const encoded = encodeRelease(JSON.stringify({
 		name: 'big', namespace: 'default', version: revision, manifest, config, hooks,
 		info: {first_deployed: '2026-11-01T08:00:00Z', last_deployed: '2026-11-02T08:00:00Z', deleted: '', description: 'Upgrade complete', status: revision === 2 ? 'deployed' : 'superseded', notes},
@@ -22,8 +22,8 @@ const record = (revision: number, {manifest, config, chart = {}, hooks = [], not
 	};
 };
 
-export const openFolder = async (folder: string): Promise<Session> => {
-	const session = await compose({
+export const openFolderSession = async (folder: string): Promise<Session> => {
+	const session = await createSession({
 		demo: false, from: folder, kubeconfig: null, context: null, namespace: null, allNamespaces: false, driver: null, readOnly: false,
 		requestTimeout: 10_000, config: null, trace: null, helm: null, staleAfter: 600, watchFor: null, clientDead: null, maxDecodedBytes: 100_000_000, environment: {},
 	});
@@ -35,7 +35,7 @@ export const openFolder = async (folder: string): Promise<Session> => {
 };
 
 /** Returns the contents, by file name, of a folder with two revisions and the live resources. */
-export const filesOf = (make: (revision: number) => Made): Readonly<Record<string, string>> => {
-	const [first, second] = [make(1), make(2)];
-	return {'record-1.json': JSON.stringify(record(1, first)), 'record-2.json': JSON.stringify(record(2, second)), 'live.json': JSON.stringify(second.live)};
+export const buildFolderFiles = (buildRevision: (revision: number) => GeneratedRevision): Readonly<Record<string, string>> => {
+	const [first, second] = [buildRevision(1), buildRevision(2)];
+	return {'record-1.json': JSON.stringify(buildReleaseSecret(1, first)), 'record-2.json': JSON.stringify(buildReleaseSecret(2, second)), 'live.json': JSON.stringify(second.live)};
 };

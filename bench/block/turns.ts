@@ -5,26 +5,26 @@ import process from 'node:process';
  * Event loop timings in CPU milliseconds of this thread, including garbage collection. `longest` is the longest turn
  * and `all` is the total. With profiling on, `where` lists the hottest functions of the longest turn.
  */
-export type Turns = {readonly longest: number; readonly all: number; readonly where: readonly string[]};
+export type EventLoopTimings = {readonly longest: number; readonly all: number; readonly where: readonly string[]};
 
-const rest = async (): Promise<void> => new Promise(resolve => {
+const sleepBriefly = async (): Promise<void> => new Promise(resolve => {
 	setTimeout(resolve, 20);
 });
 
-const pause = new Int32Array(new SharedArrayBuffer(4));
+const sleepBuffer = new Int32Array(new SharedArrayBuffer(4));
 
 /**
  * Returns this thread's CPU time in microseconds. The kernel updates the counter only on a scheduler tick or when the
  * thread sleeps, so this sleeps briefly first.
  */
-export const cpuNow = (): number => {
-	Atomics.wait(pause, 0, 0, 0.05);
+export const readCpuMicroseconds = (): number => {
+	Atomics.wait(sleepBuffer, 0, 0, 0.05);
 	const {user, system} = process.threadCpuUsage();
 	return user + system;
 };
 
 /** Ranks functions by the share of samples in the time range that have them on the stack. */
-const hottest = ({nodes, samples = [], timeDeltas = [], startTime}: Profiler.Profile, {from, to}: {readonly from: number; readonly to: number}): readonly string[] => {
+const findHottestFunctions = ({nodes, samples = [], timeDeltas = [], startTime}: Profiler.Profile, {from, to}: {readonly from: number; readonly to: number}): readonly string[] => {
 	const parents = new Map(nodes.flatMap(({id, children}) => (children ?? []).map(child => [child, id] as const)));
 	const byId = new Map(nodes.map(node => [node.id, node]));
 	const counts = new Map<string, number>();
@@ -48,47 +48,47 @@ const hottest = ({nodes, samples = [], timeDeltas = [], startTime}: Profiler.Pro
 		}
 	}
 
-	return [...counts].toSorted(([, one], [, other]) => other - one).slice(0, 24).map(([name, count]) => `${String(Math.round(count / total * 100)).padStart(3)} % ${name}`);
+	return [...counts].toSorted(([, a], [, b]) => b - a).slice(0, 24).map(([name, count]) => `${String(Math.round(count / total * 100)).padStart(3)} % ${name}`);
 };
 
-export const turnsOf = async <T>(run: () => Promise<T>, hasWhere: boolean): Promise<{readonly value: T; readonly turns: Turns}> => {
+export const measureEventLoop = async <T>(run: () => Promise<T>, shouldProfile: boolean): Promise<{readonly value: T; readonly turns: EventLoopTimings}> => {
 	const inspector = new Inspector();
-	if (hasWhere) {
+	if (shouldProfile) {
 		inspector.connect();
 		await inspector.post('Profiler.enable');
 		await inspector.post('Profiler.setSamplingInterval', {interval: 200});
 		await inspector.post('Profiler.start');
 	}
 
-	await rest();
+	await sleepBriefly();
 	let longest = {cpu: 0, from: 0, to: 0};
-	let all = 0;
-	let before = cpuNow();
+	let totalCpu = 0;
+	let before = readCpuMicroseconds();
 	let from = Number(process.hrtime.bigint() / 1000n);
 	let isRunning = true;
-	const beat = (): void => {
-		const now = cpuNow();
+	const sampleTurn = (): void => {
+		const now = readCpuMicroseconds();
 		const to = Number(process.hrtime.bigint() / 1000n);
-		all += now - before;
+		totalCpu += now - before;
 		longest = now - before > longest.cpu ? {cpu: now - before, from, to} : longest;
 		before = now;
 		from = to;
 		if (isRunning) {
-			setImmediate(beat);
+			setImmediate(sampleTurn);
 		}
 	};
 
-	beat();
+	sampleTurn();
 	const value = await run();
-	await rest();
+	await sleepBriefly();
 	isRunning = false;
-	await rest();
-	let where: readonly string[] = [];
-	if (hasWhere) {
+	await sleepBriefly();
+	let hotFunctions: readonly string[] = [];
+	if (shouldProfile) {
 		const {profile} = await inspector.post('Profiler.stop');
-		where = hottest(profile, longest);
+		hotFunctions = findHottestFunctions(profile, longest);
 		inspector.disconnect();
 	}
 
-	return {value, turns: {longest: longest.cpu / 1000, all: all / 1000, where}};
+	return {value, turns: {longest: longest.cpu / 1000, all: totalCpu / 1000, where: hotFunctions}};
 };

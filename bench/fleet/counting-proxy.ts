@@ -8,9 +8,9 @@ export type CountingProxy = {
 };
 
 /** Starts a loopback TCP proxy that counts response bytes, including TLS overhead. */
-export const countingProxy = async (serverPort: number): Promise<CountingProxy> => {
+export const startCountingProxy = async (serverPort: number): Promise<CountingProxy> => {
 	let received = 0;
-	const door = createServer(client => {
+	const proxy = createServer(client => {
 		const server = connect(serverPort, '127.0.0.1');
 		server.on('data', (chunk: Uint8Array) => {
 			received += chunk.length;
@@ -24,17 +24,17 @@ export const countingProxy = async (serverPort: number): Promise<CountingProxy> 
 		}
 	});
 	await new Promise<void>(resolve => {
-		door.listen(0, '127.0.0.1', resolve);
+		proxy.listen(0, '127.0.0.1', resolve);
 	});
 	return {
-		port: (door.address() as AddressInfo).port,
+		port: (proxy.address() as AddressInfo).port,
 		take() {
-			const taken = received;
+			const bytes = received;
 			received = 0;
-			return taken;
+			return bytes;
 		},
 		close() {
-			door.close();
+			proxy.close();
 		},
 	};
 };

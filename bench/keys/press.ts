@@ -3,17 +3,17 @@ import process from 'node:process';
 import {Readable, Writable} from 'node:stream';
 import type {StoredRecord} from '../../source/core/object/stored-object.ts';
 import {encodeRelease} from '../../source/core/record/encode.ts';
-import {start} from '../../source/tui/start.tsx';
-import type {Size} from '../../source/tui/state/size.ts';
+import {startTui} from '../../source/tui/start.tsx';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 import {demoSession} from '../../test/drive/demo-session.ts';
 
 const releases = Number(process.argv[2] ?? 10_000);
-const budget = 8;
+const frameBudgetMs = 8;
 
-const statusOf = (release: number): string => release % 50 === 7 ? 'failed' : (release % 100 === 13 ? 'pending-upgrade' : 'deployed');
+const pickReleaseStatus = (release: number): string => release % 50 === 7 ? 'failed' : (release % 100 === 13 ? 'pending-upgrade' : 'deployed');
 
-const recordOf = (release: number): StoredRecord => {
-	const [name, namespace, status, version] = [`release-${release}`, `team-${release % 40}`, statusOf(release), 1 + (release % 30)];
+const buildLatestRecord = (release: number): StoredRecord => {
+	const [name, namespace, status, version] = [`release-${release}`, `team-${release % 40}`, pickReleaseStatus(release), 1 + (release % 30)];
 	const time = new Date(Date.UTC(2026, 9, 1) + (release * 60_000)).toISOString();
 	const encoded = encodeRelease(JSON.stringify({
 		name,
@@ -46,23 +46,23 @@ const recordOf = (release: number): StoredRecord => {
 	};
 };
 
-type Screen = {readonly press: (key: string) => Promise<{readonly cpu: number; readonly wall: number}>; readonly close: () => Promise<void>; readonly shows: (words: string) => Promise<void>};
+type BenchmarkScreen = {readonly press: (key: string) => Promise<{readonly cpu: number; readonly wall: number}>; readonly close: () => Promise<void>; readonly shows: (text: string) => Promise<void>};
 
 /** Uses thread CPU time because wall time depends on other processes. */
-const cpuNow = (): number => {
+const readCpuMs = (): number => {
 	const {user, system} = process.threadCpuUsage();
 	return (user + system) / 1000;
 };
 
-const nothing = (): void => {
+const noop = (): void => {
 	// The fake stdin has no underlying handle to control.
 };
 
-const turn = async (): Promise<void> => new Promise(resolve => {
+const yieldToEventLoop = async (): Promise<void> => new Promise(resolve => {
 	setImmediate(resolve);
 });
 
-const openScreen = async (size: Size, records: readonly StoredRecord[]): Promise<Screen> => {
+const openScreen = async (size: TerminalSize, records: readonly StoredRecord[]): Promise<BenchmarkScreen> => {
 	const {session, clock} = await demoSession({}, scenario => ({...scenario, records: [...scenario.records, ...records]}));
 	let written = '';
 	const drawn = {frames: 0};
@@ -74,65 +74,65 @@ const openScreen = async (size: Size, records: readonly StoredRecord[]): Promise
 			done();
 		},
 	}), {isTTY: true, ...size});
-	const stdin = Object.assign(new Readable({read: nothing}), {
-		isTTY: true, setRawMode: nothing, ref: nothing, unref: nothing,
+	const stdin = Object.assign(new Readable({read: noop}), {
+		isTTY: true, setRawMode: noop, ref: noop, unref: noop,
 	});
 	const environment = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
-	const ended = start(session, {environment}, {
+	const exited = startTui(session, {environment}, {
 		stdout: stdout as unknown as NodeJS.WriteStream, stdin: stdin as unknown as NodeJS.ReadStream, environment, maxFps: 1000,
 	});
 
 	/** Waits until rendering has stopped. */
-	const quiet = async (): Promise<void> => {
-		for (let still = 0, before = drawn.frames; still < 6; still++) {
-			await turn();
+	const waitForIdle = async (): Promise<void> => {
+		for (let idleChecks = 0, before = drawn.frames; idleChecks < 6; idleChecks++) {
+			await yieldToEventLoop();
 			await new Promise(resolve => {
 				setTimeout(resolve, 1);
 			});
-			still = drawn.frames === before ? still : 0;
+			idleChecks = drawn.frames === before ? idleChecks : 0;
 			before = drawn.frames;
 		}
 	};
 
-	await quiet();
+	await waitForIdle();
 	return {
 		async press(key) {
-			const [cpu, wall] = [cpuNow(), performance.now()];
+			const [cpu, wall] = [readCpuMs(), performance.now()];
 			const before = drawn.frames;
 			stdin.push(key);
 			while (drawn.frames === before) {
-				await turn();
+				await yieldToEventLoop();
 			}
 
-			const cost = {cpu: cpuNow() - cpu, wall: performance.now() - wall};
-			await quiet();
+			const cost = {cpu: readCpuMs() - cpu, wall: performance.now() - wall};
+			await waitForIdle();
 			return cost;
 		},
-		async shows(words) {
-			while (!written.includes(words)) {
+		async shows(text) {
+			while (!written.includes(text)) {
 				await clock.pass(0);
-				await quiet();
+				await waitForIdle();
 			}
 
 			written = '';
 		},
 		async close() {
-			while (await Promise.race([ended, quiet().then(() => null)]) === null) {
+			while (await Promise.race([exited, waitForIdle().then(() => null)]) === null) {
 				stdin.push('\u{3}');
 			}
 		},
 	};
 };
 
-const at = (sorted: readonly number[], part: number): number => sorted[Math.min(Math.floor(sorted.length * part), sorted.length - 1)]!;
+const getPercentile = (sorted: readonly number[], fraction: number): number => sorted[Math.min(Math.floor(sorted.length * fraction), sorted.length - 1)]!;
 
-const report = (name: string, costs: ReadonlyArray<{readonly cpu: number; readonly wall: number}>): void => {
-	const [cpu, wall] = (['cpu', 'wall'] as const).map(key => costs.map(cost => cost[key]).toSorted((one, other) => one - other)) as [number[], number[]];
-	const late = cpu.filter(time => time > budget).length;
-	process.stdout.write(`${name.padEnd(34)} CPU ms ${at(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${at(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${at(cpu, 0.99).toFixed(1).padStart(5)}  max ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${at(wall, 0.5).toFixed(1).padStart(5)}   over ${budget} ms: ${late} of ${cpu.length}\n`);
+const printLatencies = (name: string, costs: ReadonlyArray<{readonly cpu: number; readonly wall: number}>): void => {
+	const [cpu, wall] = (['cpu', 'wall'] as const).map(key => costs.map(cost => cost[key]).toSorted((a, b) => a - b)) as [number[], number[]];
+	const overBudgetCount = cpu.filter(time => time > frameBudgetMs).length;
+	process.stdout.write(`${name.padEnd(34)} CPU ms ${getPercentile(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${getPercentile(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${getPercentile(cpu, 0.99).toFixed(1).padStart(5)}  max ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${getPercentile(wall, 0.5).toFixed(1).padStart(5)}   over ${frameBudgetMs} ms: ${overBudgetCount} of ${cpu.length}\n`);
 };
 
-const repeat = async (screen: Screen, keys: string, times: number): Promise<ReadonlyArray<{readonly cpu: number; readonly wall: number}>> => {
+const pressRepeatedly = async (screen: BenchmarkScreen, keys: string, times: number): Promise<ReadonlyArray<{readonly cpu: number; readonly wall: number}>> => {
 	const costs: Array<{readonly cpu: number; readonly wall: number}> = [];
 	for (let index = 0; index < times; index++) {
 		costs.push(await screen.press(keys[index % keys.length]!));
@@ -141,18 +141,18 @@ const repeat = async (screen: Screen, keys: string, times: number): Promise<Read
 	return costs;
 };
 
-const fleet = Array.from({length: releases}, (_, index) => recordOf(index));
+const fleet = Array.from({length: releases}, (_, index) => buildLatestRecord(index));
 for (const size of [{columns: 80, rows: 24}, {columns: 160, rows: 50}]) {
 	const screen = await openScreen(size, fleet);
 	await screen.shows('of 10,0');
 	const name = `${size.columns}×${size.rows}`;
 	// Warm up the JIT compiler.
-	await repeat(screen, 'jk', 100);
-	report(`${name} down and up`, await repeat(screen, 'jk', 200));
-	report(`${name} down, scrolling`, await repeat(screen, 'j', 300));
-	report(`${name} page down`, await repeat(screen, '\u{4}', 200));
-	report(`${name} bottom and top`, await repeat(screen, 'Gg', 100));
+	await pressRepeatedly(screen, 'jk', 100);
+	printLatencies(`${name} down and up`, await pressRepeatedly(screen, 'jk', 200));
+	printLatencies(`${name} down, scrolling`, await pressRepeatedly(screen, 'j', 300));
+	printLatencies(`${name} page down`, await pressRepeatedly(screen, '\u{4}', 200));
+	printLatencies(`${name} bottom and top`, await pressRepeatedly(screen, 'Gg', 100));
 	await screen.press('/');
-	report(`${name} typing a filter`, await repeat(screen, 'release-9\u{7F}\u{7F}', 110));
+	printLatencies(`${name} typing a filter`, await pressRepeatedly(screen, 'release-9\u{7F}\u{7F}', 110));
 	await screen.close();
 }

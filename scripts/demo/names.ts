@@ -1,26 +1,26 @@
 /** Every recording uses release `api` in namespace `payments`, so the demo renames them. */
 import type {JsonValue} from '../../source/core/record/types.ts';
 
-export type Names = {readonly namespace: string; readonly name: string};
+export type DemoReleaseName = {readonly namespace: string; readonly name: string};
 
 /**
  * Matches whole words: `api` in `api-config` but not in `apiVersion`. Skips unrelated uses in an API group,
  * `kube-api-access` volumes and the chart's `team` value.
  */
-const wordPattern = /(?<![\dA-Za-z])(?<!kube-|team: ")(?:api|payments(?!\.example\.test))(?![\dA-Za-z])/gv;
+const recordedNamePattern = /(?<![\dA-Za-z])(?<!kube-|team: ")(?:api|payments(?!\.example\.test))(?![\dA-Za-z])/gv;
 
-export const renameText = (text: string, {namespace, name}: Names): string => text.replaceAll(wordPattern, word => word === 'api' ? name : namespace);
+export const replaceRecordedNames = (text: string, {namespace, name}: DemoReleaseName): string => text.replaceAll(recordedNamePattern, word => word === 'api' ? name : namespace);
 
-type Change = {
+type StringTransform = {
 	/** Transforms the string found at a key path. */
 	readonly text: (text: string, path: readonly string[]) => string;
 	readonly key: (key: string) => string;
 };
 
 /** Recursively transforms strings and keys, preserving key order. */
-export const changeTexts = (value: JsonValue, change: Change, path: readonly string[] = []): JsonValue => {
+export const transformStrings = (value: JsonValue, transform: StringTransform, path: readonly string[] = []): JsonValue => {
 	if (typeof value === 'string') {
-		return change.text(value, path);
+		return transform.text(value, path);
 	}
 
 	if (value === null || typeof value !== 'object') {
@@ -28,6 +28,6 @@ export const changeTexts = (value: JsonValue, change: Change, path: readonly str
 	}
 
 	return Array.isArray(value)
-		? value.map((item: JsonValue, index) => changeTexts(item, change, [...path, String(index)]))
-		: Object.fromEntries(Object.entries(value).map(([key, inner]) => [change.key(key), changeTexts(inner, change, [...path, key])]));
+		? value.map((item: JsonValue, index) => transformStrings(item, transform, [...path, String(index)]))
+		: Object.fromEntries(Object.entries(value).map(([key, child]) => [transform.key(key), transformStrings(child, transform, [...path, key])]));
 };

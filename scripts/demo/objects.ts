@@ -1,18 +1,18 @@
 import type {JsonValue} from '../../source/core/record/types.ts';
-import type {Identifiers} from './identifiers.ts';
-import {isTime, type Hint, type Moves} from './moves.ts';
-import {changeTexts, renameText, type Names} from './names.ts';
+import type {IdentifierMapper} from './identifiers.ts';
+import {isUtcTimestamp, type SegmentHint, type TimeShifter} from './moves.ts';
+import {transformStrings, replaceRecordedNames, type DemoReleaseName} from './names.ts';
 
 /** The transformations that turn a recording into a demo release. */
-export type Adaptation = {
-	readonly names: Names;
-	readonly moves: Moves;
-	readonly identifiers: Identifiers;
+export type DemoTransform = {
+	readonly names: DemoReleaseName;
+	readonly moves: TimeShifter;
+	readonly identifiers: IdentifierMapper;
 	/** The field manager that replaces Helm, or null to keep Helm. */
 	readonly writer: string | null;
 };
 
-export type FieldsEntry = {readonly manager: string; readonly fieldsV1: Readonly<Record<string, JsonValue>>};
+export type RecordedFieldsEntry = {readonly manager: string; readonly fieldsV1: Readonly<Record<string, JsonValue>>};
 
 export type ApiObject = {
 	readonly apiVersion: string;
@@ -24,7 +24,7 @@ export type ApiObject = {
 		readonly uid?: string;
 		readonly resourceVersion?: string;
 		readonly labels?: Readonly<Record<string, string>>;
-		readonly managedFields?: readonly FieldsEntry[];
+		readonly managedFields?: readonly RecordedFieldsEntry[];
 	};
 	readonly type?: string;
 	readonly data?: Readonly<Record<string, string>>;
@@ -33,7 +33,7 @@ export type ApiObject = {
 const uidPattern = /\b0{8}-0{4}-4000-8000-\d{12}\b/gv;
 
 /** Excludes `kubectl create`, which only sets up the namespace before the recording starts. */
-const isByHand = (manager: string): boolean => manager.startsWith('kubectl') && manager !== 'kubectl-create';
+const isManualEditManager = (manager: string): boolean => manager.startsWith('kubectl') && manager !== 'kubectl-create';
 
 /** Helm's field manager names on release records and on resources. */
 const helmManagers: ReadonlySet<string> = new Set(['Helm', 'helm']);
@@ -44,14 +44,14 @@ const deletionKeys = new Set(['deletionTimestamp', 'deleted']);
 /**
  * Shifts timestamps and replaces names and identifiers throughout a value. `hint` selects the time segment for a key.
  */
-export const adaptTexts = (value: JsonValue, {names, moves, identifiers}: Adaptation, hint: (key: string) => Hint): JsonValue => {
-	const replaced = (text: string): string => renameText(text, names).replaceAll(uidPattern, uid => identifiers.uid(uid));
-	return changeTexts(value, {
-		key: replaced,
+export const adaptStrings = (value: JsonValue, {names, moves: timeShifter, identifiers}: DemoTransform, hint: (key: string) => SegmentHint): JsonValue => {
+	const replaceIdentifiers = (text: string): string => replaceRecordedNames(text, names).replaceAll(uidPattern, uid => identifiers.uid(uid));
+	return transformStrings(value, {
+		key: replaceIdentifiers,
 		text(text, path) {
 			const key = path.at(-1)!;
-			if (isTime(text)) {
-				return moves.time(text, deletionKeys.has(key) ? {isAfter: true} : hint(key));
+			if (isUtcTimestamp(text)) {
+				return timeShifter.time(text, deletionKeys.has(key) ? {isAfter: true} : hint(key));
 			}
 
 			if (key === 'resourceVersion') {
@@ -59,18 +59,18 @@ export const adaptTexts = (value: JsonValue, {names, moves, identifiers}: Adapta
 			}
 
 			// The chart's `team` value equals the namespace name only by coincidence.
-			return key === 'team' ? text : replaced(text);
+			return key === 'team' ? text : replaceIdentifiers(text);
 		},
 	});
 };
 
 /** Converts a recorded resource. Each `managedFields` timestamp is shifted according to its field manager. */
-export const adaptObject = (object: ApiObject, adaptation: Adaptation, hint: (key: string) => Hint = () => ({})): ApiObject => {
+export const adaptObject = (object: ApiObject, adaptation: DemoTransform, hint: (key: string) => SegmentHint = () => ({})): ApiObject => {
 	const {metadata: {managedFields = [], ...metadata}, ...rest} = object;
-	const adapted = adaptTexts({...rest, metadata}, adaptation, hint) as unknown as ApiObject;
+	const adapted = adaptStrings({...rest, metadata}, adaptation, hint) as unknown as ApiObject;
 	const entries = managedFields.map(entry => {
-		const moved = adaptTexts(entry, adaptation, key => isByHand(entry.manager) ? {isAfter: true} : hint(key)) as unknown as FieldsEntry;
-		return adaptation.writer !== null && helmManagers.has(entry.manager) ? {...moved, manager: adaptation.writer} : moved;
+		const adaptedEntry = adaptStrings(entry, adaptation, key => isManualEditManager(entry.manager) ? {isAfter: true} : hint(key)) as unknown as RecordedFieldsEntry;
+		return adaptation.writer !== null && helmManagers.has(entry.manager) ? {...adaptedEntry, manager: adaptation.writer} : adaptedEntry;
 	});
 	return entries.length === 0 ? adapted : {...adapted, metadata: {...adapted.metadata, managedFields: entries}};
 };

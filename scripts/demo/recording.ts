@@ -4,7 +4,7 @@ import {parseAllDocuments} from 'yaml';
 import type {ServedKind} from '../../source/ports/cluster.ts';
 import type {ApiObject} from './objects.ts';
 
-export const scenarios = path.join(import.meta.dirname, '../../fixtures/scenarios');
+export const scenariosDirectory = path.join(import.meta.dirname, '../../fixtures/scenarios');
 
 export type Recording = {
 	readonly records: readonly ApiObject[];
@@ -13,11 +13,11 @@ export type Recording = {
 	readonly facts: {readonly helmVersion: string; readonly kubernetesVersion: string; readonly kinds: readonly ServedKind[]};
 };
 
-const objectsIn = async (file: string): Promise<readonly ApiObject[]> => parseAllDocuments(await readFile(file, 'utf8')).map(document => document.toJS() as ApiObject);
+const readYamlObjects = async (file: string): Promise<readonly ApiObject[]> => parseAllDocuments(await readFile(file, 'utf8')).map(document => document.toJS() as ApiObject);
 
 export const readRecording = async (name: string): Promise<Recording> => {
-	const file = (part: string): string => path.join(scenarios, name, part);
-	const events = objectsIn(file('events.yaml')).catch((error: unknown) => {
+	const file = (fileName: string): string => path.join(scenariosDirectory, name, fileName);
+	const events = readYamlObjects(file('events.yaml')).catch((error: unknown) => {
 		// A recording without events has no events file.
 		if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
 			return [];
@@ -26,8 +26,8 @@ export const readRecording = async (name: string): Promise<Recording> => {
 		throw error;
 	});
 	return {
-		records: await objectsIn(file('records.yaml')),
-		objects: [...await objectsIn(file('objects.yaml')), ...await events],
+		records: await readYamlObjects(file('records.yaml')),
+		objects: [...await readYamlObjects(file('objects.yaml')), ...await events],
 		facts: JSON.parse(await readFile(file('scenario.json'), 'utf8')) as Recording['facts'],
 	};
 };

@@ -3,44 +3,44 @@ import {gunzipSync} from 'node:zlib';
 import {encodeRelease} from '../../source/core/record/encode.ts';
 import {rewriteJson, type JsonChange} from '../../source/core/record/rewrite-json.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
-import type {Hint} from './moves.ts';
-import {renameText} from './names.ts';
-import {adaptObject, adaptTexts, type Adaptation, type ApiObject, type FieldsEntry} from './objects.ts';
+import type {SegmentHint} from './moves.ts';
+import {replaceRecordedNames} from './names.ts';
+import {adaptObject, adaptStrings, type DemoTransform, type ApiObject, type RecordedFieldsEntry} from './objects.ts';
 
 /** The release fields that Helm generates at run time. All other strings come from the chart. */
-const places: ReadonlyArray<readonly string[]> = [['name'], ['namespace'], ['manifest'], ['hooks'], ['info', 'description'], ['info', 'notes'], ['info', 'first_deployed'], ['info', 'last_deployed'], ['info', 'deleted']];
+const generatedFieldPaths: ReadonlyArray<readonly string[]> = [['name'], ['namespace'], ['manifest'], ['hooks'], ['info', 'description'], ['info', 'notes'], ['info', 'first_deployed'], ['info', 'last_deployed'], ['info', 'deleted']];
 
-const at = (value: JsonValue, path: readonly string[]): JsonValue | undefined => {
-	let inner: JsonValue | undefined = value;
+const getAtPath = (value: JsonValue, path: readonly string[]): JsonValue | undefined => {
+	let current: JsonValue | undefined = value;
 	for (const key of path) {
-		inner = (inner as Readonly<Record<string, JsonValue>> | undefined)?.[key];
+		current = (current as Readonly<Record<string, JsonValue>> | undefined)?.[key];
 	}
 
-	return inner;
+	return current;
 };
 
 /** Rewrites the generated fields of a release body and preserves every other byte. */
-export const adaptBody = (json: string, adaptation: Adaptation, part: number): string => {
+export const adaptBody = (json: string, adaptation: DemoTransform, segment: number): string => {
 	const body = JSON.parse(json) as JsonValue;
-	const changes = places.flatMap((path): readonly JsonChange[] => {
-		const value = at(body, path);
+	const changes = generatedFieldPaths.flatMap((path): readonly JsonChange[] => {
+		const value = getAtPath(body, path);
 		if (value === undefined || value === '') {
 			return [];
 		}
 
 		// `first_deployed` always refers to the first revision.
 		const key = path.at(-1)!;
-		const adapted = adaptTexts({[key]: value}, adaptation, () => ({exactly: key === 'first_deployed' ? 0 : part})) as Readonly<Record<string, JsonValue>>;
+		const adapted = adaptStrings({[key]: value}, adaptation, () => ({exactly: key === 'first_deployed' ? 0 : segment})) as Readonly<Record<string, JsonValue>>;
 		return [{path, value: adapted[key]!}];
 	});
 	return rewriteJson(json, changes);
 };
 
 /** Removes the Secret's base64 layer, leaving Helm's base64-encoded gzip. */
-const payloadOf = (record: ApiObject): string => Buffer.from(record.data!['release']!, 'base64').toString();
+const getSecretPayload = (record: ApiObject): string => Buffer.from(record.data!['release']!, 'base64').toString();
 
-const adaptPayload = (payload: string, adaptation: Adaptation, part: number): string => {
-	const encoded = encodeRelease(adaptBody(gunzipSync(Buffer.from(payload, 'base64')).toString(), adaptation, part));
+const adaptPayload = (payload: string, adaptation: DemoTransform, segment: number): string => {
+	const encoded = encodeRelease(adaptBody(gunzipSync(Buffer.from(payload, 'base64')).toString(), adaptation, segment));
 	if (!encoded.ok) {
 		throw new RangeError(`The release record of ${adaptation.names.name} is too large: ${encoded.bytes} bytes.`);
 	}
@@ -49,43 +49,43 @@ const adaptPayload = (payload: string, adaptation: Adaptation, part: number): st
 };
 
 /** Uses the label because the body may be corrupt. */
-export const revisionOf = (record: ApiObject): number => Number(record.metadata.labels!['version']);
+export const getRevisionLabel = (record: ApiObject): number => Number(record.metadata.labels!['version']);
 
-const statusOf = (record: ApiObject): string => record.metadata.labels!['status']!;
+const getStatusLabel = (record: ApiObject): string => record.metadata.labels!['status']!;
 
-const removals: ReadonlySet<string> = new Set(['uninstalling', 'uninstalled']);
+const uninstallStatuses: ReadonlySet<string> = new Set(['uninstalling', 'uninstalled']);
 
 /**
  * A record was last written by the uninstall, by the next successful revision if it is superseded, or otherwise by its
  * own operation.
  */
-const lastWrite = (record: ApiObject, records: readonly ApiObject[], {moves}: Adaptation): Hint => {
-	const revision = revisionOf(record);
-	const status = statusOf(record);
+const findLastWriteSegment = (record: ApiObject, records: readonly ApiObject[], {moves: timeShifter}: DemoTransform): SegmentHint => {
+	const revision = getRevisionLabel(record);
+	const status = getStatusLabel(record);
 	const successor = Math.min(...records
-		.filter(other => revisionOf(other) > revision && (statusOf(other) === 'superseded' || statusOf(other) === 'deployed'))
-		.map(other => revisionOf(other)));
+		.filter(other => getRevisionLabel(other) > revision && (getStatusLabel(other) === 'superseded' || getStatusLabel(other) === 'deployed'))
+		.map(other => getRevisionLabel(other)));
 	return {
-		isAfter: removals.has(status),
-		least: moves.partOf(revision),
-		...(status === 'superseded' && successor !== Infinity && {exactly: moves.partOf(successor)}),
+		isAfter: uninstallStatuses.has(status),
+		least: timeShifter.partOf(revision),
+		...(status === 'superseded' && successor !== Infinity && {exactly: timeShifter.partOf(successor)}),
 	};
 };
 
 /** Helm 4 copies the `modifiedAt` label from the previous record, so the label can be older than the record. */
-const adaptLabels = (record: ApiObject, {names, moves}: Adaptation, written: Hint): Readonly<Record<string, string>> => {
+const adaptLabels = (record: ApiObject, {names, moves: timeShifter}: DemoTransform, lastWriteHint: SegmentHint): Readonly<Record<string, string>> => {
 	const {labels = {}, creationTimestamp} = record.metadata;
 	const {createdAt, modifiedAt} = labels;
-	const isOwn = Number(modifiedAt) * 1000 >= Date.parse(creationTimestamp);
+	const isModifiedSinceCreation = Number(modifiedAt) * 1000 >= Date.parse(creationTimestamp);
 	return {
 		...labels,
-		name: renameText(labels['name']!, names),
-		...(createdAt !== undefined && {createdAt: moves.seconds(createdAt, {exactly: moves.partOf(revisionOf(record))})}),
-		...(modifiedAt !== undefined && {modifiedAt: moves.seconds(modifiedAt, isOwn ? written : {isAfter: false})}),
+		name: replaceRecordedNames(labels['name']!, names),
+		...(createdAt !== undefined && {createdAt: timeShifter.seconds(createdAt, {exactly: timeShifter.partOf(getRevisionLabel(record))})}),
+		...(modifiedAt !== undefined && {modifiedAt: timeShifter.seconds(modifiedAt, isModifiedSinceCreation ? lastWriteHint : {isAfter: false})}),
 	};
 };
 
-export type RecordChange = {
+export type AdaptRecordOptions = {
 	/**
 	 * An intact record that supplies the body for a corrupt one. The body is truncated to the corrupt payload's length.
 	 */
@@ -97,20 +97,20 @@ export type RecordChange = {
 };
 
 /** Only Secrets have a type. */
-const withoutType = (entries: readonly FieldsEntry[]): readonly FieldsEntry[] => entries.map(({fieldsV1: {'f:type': _, ...fieldsV1}, ...entry}) => ({...entry, fieldsV1}));
+const omitTypeField = (entries: readonly RecordedFieldsEntry[]): readonly RecordedFieldsEntry[] => entries.map(({fieldsV1: {'f:type': _, ...fieldsV1}, ...entry}) => ({...entry, fieldsV1}));
 
 /**
  * Converts a release record. A truncated record is rebuilt from an intact equivalent and truncated to the same length.
  */
-export const adaptRecord = (record: ApiObject, adaptation: Adaptation, {body, isConfigMap = false, records}: RecordChange): ApiObject => {
-	const part = adaptation.moves.partOf(revisionOf(record));
-	const recorded = payloadOf(record);
-	const payload = body === undefined ? adaptPayload(recorded, adaptation, part) : adaptPayload(payloadOf(body), adaptation, part).slice(0, recorded.length);
-	const written = lastWrite(record, records, adaptation);
-	const {type, ...adapted} = adaptObject({...record, data: {}}, adaptation, key => key === 'creationTimestamp' ? {exactly: part} : written);
-	const metadata = {...adapted.metadata, labels: adaptLabels(record, adaptation, written)};
+export const adaptRecord = (record: ApiObject, adaptation: DemoTransform, {body, isConfigMap = false, records}: AdaptRecordOptions): ApiObject => {
+	const segment = adaptation.moves.partOf(getRevisionLabel(record));
+	const recorded = getSecretPayload(record);
+	const payload = body === undefined ? adaptPayload(recorded, adaptation, segment) : adaptPayload(getSecretPayload(body), adaptation, segment).slice(0, recorded.length);
+	const lastWriteHint = findLastWriteSegment(record, records, adaptation);
+	const {type, ...adapted} = adaptObject({...record, data: {}}, adaptation, key => key === 'creationTimestamp' ? {exactly: segment} : lastWriteHint);
+	const metadata = {...adapted.metadata, labels: adaptLabels(record, adaptation, lastWriteHint)};
 	return isConfigMap
-		? {...adapted, kind: 'ConfigMap', data: {release: payload}, metadata: {...metadata, managedFields: withoutType(metadata.managedFields ?? [])}}
+		? {...adapted, kind: 'ConfigMap', data: {release: payload}, metadata: {...metadata, managedFields: omitTypeField(metadata.managedFields ?? [])}}
 		: {
 			...adapted,
 			data: {release: Buffer.from(payload).toString('base64')},

@@ -1,8 +1,8 @@
 /** Each demo release is a recording of real Helm, renamed and spread over a longer timeline. */
-import type {Life} from './moves.ts';
-import type {Names} from './names.ts';
+import type {ReleaseTimeline} from './moves.ts';
+import type {DemoReleaseName} from './names.ts';
 
-export type DemoRelease = Names & Life & {
+export type DemoRelease = DemoReleaseName & ReleaseTimeline & {
 	/** A folder name under `fixtures/scenarios`. */
 	readonly recording: string;
 	/** A recording with intact copies of the records that are corrupt in this one. */
@@ -14,13 +14,13 @@ export type DemoRelease = Names & Life & {
 };
 
 /** Returns ages from oldest to newest, with recent revisions closer together. */
-const longLife = (count: number): readonly string[] => Array.from({length: count}, (_, index) => {
-	const left = count - 1 - index;
-	const weeks = Math.floor((left * (left + 3)) / 6);
-	return `${weeks}w${5 + ((left * 5) % 2)}d${10 + ((left * 7) % 13)}h${15 + ((left * 13) % 44)}m${(left * 17) % 60}s`;
+const generateRevisionAges = (count: number): readonly string[] => Array.from({length: count}, (_, index) => {
+	const remaining = count - 1 - index;
+	const weeks = Math.floor((remaining * (remaining + 3)) / 6);
+	return `${weeks}w${5 + ((remaining * 5) % 2)}d${10 + ((remaining * 7) % 13)}h${15 + ((remaining * 13) % 44)}m${(remaining * 17) % 60}s`;
 });
 
-export const releases: readonly DemoRelease[] = [
+export const demoReleases: readonly DemoRelease[] = [
 	{
 		// The upgrade was interrupted.
 		namespace: 'payments', name: 'api', recording: 'upgrade-killed-helm4', revisions: ['2d11h26m3s', '41m9s'],
@@ -67,7 +67,7 @@ export const releases: readonly DemoRelease[] = [
 	},
 	{
 		// A long history that was never pruned.
-		namespace: 'shop', name: 'web', recording: 'long-history-helm4', revisions: longLife(25),
+		namespace: 'shop', name: 'web', recording: 'long-history-helm4', revisions: generateRevisionAges(25),
 	},
 	{
 		// The rollback was interrupted.

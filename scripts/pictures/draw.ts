@@ -12,7 +12,7 @@ const size = {columns: 100, rows: 30};
 const {session} = await demoSession();
 const ui = open(session, {size, environment: {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'}});
 
-const picture = async (name: string, title: string): Promise<void> => {
+const saveScreenshot = async (name: string, title: string): Promise<void> => {
 	await ui.frame();
 	await writeFile(path.join(folder, `${name}.svg`), await drawSvg(ui.terminal.written(), size, title));
 };
@@ -20,19 +20,19 @@ const picture = async (name: string, title: string): Promise<void> => {
 await mkdir(folder, {recursive: true});
 // Wait for the record bodies, which load after the labels and reveal corrupt records.
 await ui.see('last good rev 1', 'unreadable', 'Rollback to 1', 'history kept', 'per release records');
-await picture('releases', 'Demo releases, sorted by severity');
+await saveScreenshot('releases', 'Demo releases, sorted by severity');
 await openRelease(ui, 'payments/api');
 await ui.see('Roll back to revision 1');
-await picture('decision', 'Options for a release whose upgrade was interrupted');
+await saveScreenshot('decision', 'Options for a release whose upgrade was interrupted');
 await backToList(ui);
 await openRelease(ui, 'shop/web');
 ui.press('tab-history');
 await ui.see('WHEN', 'Upgrade complete');
-await picture('history', 'Release history');
+await saveScreenshot('history', 'Release history');
 await backToList(ui);
 await openRelease(ui, 'payments/api');
 await ui.see('Roll back to revision 1');
 ui.press('open');
 await ui.see('GO', '--history-max=0');
-await picture('plan', 'Rollback plan');
+await saveScreenshot('plan', 'Rollback plan');
 await ui.close();

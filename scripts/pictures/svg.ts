@@ -1,7 +1,7 @@
 /** Renders a terminal emulator's buffer as SVG, cell by cell, so that screenshots match the program's real output. */
 import headless, {type IBufferCell, type IBufferLine, type Terminal} from '@xterm/headless';
 
-export type Screen = {readonly columns: number; readonly rows: number};
+export type ScreenshotSize = {readonly columns: number; readonly rows: number};
 
 /** The 16 ANSI colors of a dark terminal theme. */
 const palette = [
@@ -24,12 +24,12 @@ const palette = [
 ];
 const background = '#16181d';
 const foreground = '#d4d7dd';
-const cell = {width: 8.4, height: 18, font: 14};
+const cellSize = {width: 8.4, height: 18, font: 14};
 
-const levels = [0, 95, 135, 175, 215, 255];
+const colorCubeLevels = [0, 95, 135, 175, 215, 255];
 
 /** Converts a 256-color index or a 24-bit color to CSS. */
-const colour = (number: number, isRgb: boolean): string => {
+const toCssColor = (number: number, isRgb: boolean): string => {
 	if (isRgb) {
 		return `#${number.toString(16).padStart(6, '0')}`;
 	}
@@ -39,86 +39,86 @@ const colour = (number: number, isRgb: boolean): string => {
 	}
 
 	if (number >= 232) {
-		const grey = 8 + ((number - 232) * 10);
-		return `rgb(${grey},${grey},${grey})`;
+		const gray = 8 + ((number - 232) * 10);
+		return `rgb(${gray},${gray},${gray})`;
 	}
 
 	const index = number - 16;
-	return `rgb(${levels[Math.floor(index / 36)]},${levels[Math.floor(index / 6) % 6]},${levels[index % 6]})`;
+	return `rgb(${colorCubeLevels[Math.floor(index / 36)]},${colorCubeLevels[Math.floor(index / 6) % 6]},${colorCubeLevels[index % 6]})`;
 };
 
-type Style = {readonly ink: string; readonly paper: string; readonly bold: boolean; readonly dim: boolean; readonly underline: boolean};
-type Run = Style & {readonly column: number; text: string; width: number};
+type CellStyle = {readonly ink: string; readonly paper: string; readonly bold: boolean; readonly dim: boolean; readonly underline: boolean};
+type TextRun = CellStyle & {readonly column: number; text: string; width: number};
 
-const styleOf = (it: IBufferCell): Style => {
-	const ink = it.isFgDefault() ? foreground : colour(it.getFgColor(), it.isFgRGB());
-	const paper = it.isBgDefault() ? background : colour(it.getBgColor(), it.isBgRGB());
-	const isInverse = it.isInverse() !== 0;
+const getCellStyle = (bufferCell: IBufferCell): CellStyle => {
+	const textColor = bufferCell.isFgDefault() ? foreground : toCssColor(bufferCell.getFgColor(), bufferCell.isFgRGB());
+	const fillColor = bufferCell.isBgDefault() ? background : toCssColor(bufferCell.getBgColor(), bufferCell.isBgRGB());
+	const isInverse = bufferCell.isInverse() !== 0;
 	return {
-		ink: isInverse ? paper : ink,
-		paper: isInverse ? ink : paper,
-		bold: it.isBold() !== 0,
-		dim: it.isDim() !== 0,
-		underline: it.isUnderline() !== 0,
+		ink: isInverse ? fillColor : textColor,
+		paper: isInverse ? textColor : fillColor,
+		bold: bufferCell.isBold() !== 0,
+		dim: bufferCell.isDim() !== 0,
+		underline: bufferCell.isUnderline() !== 0,
 	};
 };
 
-const isSame = (one: Style, other: Style): boolean => one.ink === other.ink && one.paper === other.paper && one.bold === other.bold && one.dim === other.dim && one.underline === other.underline;
+const isSameStyle = (a: CellStyle, b: CellStyle): boolean => a.ink === b.ink && a.paper === b.paper && a.bold === b.bold && a.dim === b.dim && a.underline === b.underline;
 
-const runsOf = (line: IBufferLine, columns: number): readonly Run[] => {
-	const runs: Run[] = [];
+const splitIntoRuns = (line: IBufferLine, columns: number): readonly TextRun[] => {
+	const runs: TextRun[] = [];
 	for (let column = 0; column < columns; column++) {
-		const it = line.getCell(column);
-		if (it === undefined || it.getWidth() === 0) {
+		const bufferCell = line.getCell(column);
+		if (bufferCell === undefined || bufferCell.getWidth() === 0) {
 			continue;
 		}
 
-		const style = styleOf(it);
-		const text = it.getChars() === '' ? ' ' : it.getChars();
+		const style = getCellStyle(bufferCell);
+		const text = bufferCell.getChars() === '' ? ' ' : bufferCell.getChars();
 		const last = runs.at(-1);
 		// A non-ASCII character may render wider or narrower than its cell, so it gets its own positioned run.
-		const joins = last !== undefined && isSame(last, style) && text <= '~' && last.text <= '~~';
-		if (joins) {
+		const canMerge = last !== undefined && isSameStyle(last, style) && text <= '~' && last.text <= '~~';
+		if (canMerge) {
 			last.text += text;
-			last.width += it.getWidth();
+			last.width += bufferCell.getWidth();
 		} else {
-			runs.push({...style, column, text, width: it.getWidth()});
+			runs.push({...style, column, text, width: bufferCell.getWidth()});
 		}
 	}
 
 	return runs;
 };
 
-const escape = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-const round = (number: number): string => String(Math.round(number * 10) / 10);
+const escapeXml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const formatCoordinate = (number: number): string => String(Math.round(number * 10) / 10);
 
-const draw = ({column, text, width, ink, paper, bold, dim, underline}: Run, row: number): string => {
-	const x = 12 + (column * cell.width);
-	const y = 12 + (row * cell.height);
-	const rectangle = paper === background ? '' : `<rect x="${round(x)}" y="${round(y)}" width="${round(width * cell.width)}" height="${cell.height}" fill="${paper}"/>`;
-	const marks = `${bold ? ' font-weight="bold"' : ''}${dim ? ' opacity=".6"' : ''}${underline ? ' text-decoration="underline"' : ''}`;
-	const words = text.trim() === '' ? '' : `<text x="${round(x)}" y="${round(y + 13.5)}" fill="${ink}"${marks} textLength="${round(width * cell.width)}" xml:space="preserve">${escape(text)}</text>`;
-	return rectangle + words;
+const renderTextRun = ({column, text, width, ink: textColor, paper: fillColor, bold, dim, underline}: TextRun, row: number): string => {
+	const x = 12 + (column * cellSize.width);
+	const y = 12 + (row * cellSize.height);
+	const rectangle = fillColor === background ? '' : `<rect x="${formatCoordinate(x)}" y="${formatCoordinate(y)}" width="${formatCoordinate(width * cellSize.width)}" height="${cellSize.height}" fill="${fillColor}"/>`;
+	const attributes = `${bold ? ' font-weight="bold"' : ''}${dim ? ' opacity=".6"' : ''}${underline ? ' text-decoration="underline"' : ''}`;
+	const textElement = text.trim() === '' ? '' : `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 13.5)}" fill="${textColor}"${attributes} textLength="${formatCoordinate(width * cellSize.width)}" xml:space="preserve">${escapeXml(text)}</text>`;
+	return rectangle + textElement;
 };
 
-const written = async (terminal: Terminal, bytes: string): Promise<void> => new Promise(resolve => {
+const writeToTerminal = async (terminal: Terminal, bytes: string): Promise<void> => new Promise(resolve => {
 	terminal.write(bytes, resolve);
 });
 
 /** Replays terminal output and renders the final screen. */
-export const drawSvg = async (bytes: string, {columns, rows}: Screen, title: string): Promise<string> => {
+export const drawSvg = async (bytes: string, {columns, rows}: ScreenshotSize, title: string): Promise<string> => {
 	const terminal = new headless.Terminal({cols: columns, rows, allowProposedApi: true, scrollback: 0, convertEol: true});
-	await written(terminal, bytes);
-	const width = Math.ceil((columns * cell.width) + 24);
-	const height = (rows * cell.height) + 24;
+	await writeToTerminal(terminal, bytes);
+	const width = Math.ceil((columns * cellSize.width) + 24);
+	const height = (rows * cellSize.height) + 24;
 	const lines = Array.from({length: rows}, (_, row) => {
 		const line = terminal.buffer.active.getLine(terminal.buffer.active.baseY + row);
-		return line === undefined ? '' : runsOf(line, columns).map(run => draw(run, row)).join('');
+		return line === undefined ? '' : splitIntoRuns(line, columns).map(run => renderTextRun(run, row)).join('');
 	});
 	return [
-		`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${escape(title)}">`,
+		`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${escapeXml(title)}">`,
 		`<rect width="${width}" height="${height}" rx="8" fill="${background}"/>`,
-		`<g font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${cell.font}">`,
+		`<g font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${cellSize.font}">`,
 		...lines.filter(line => line !== ''),
 		'</g>',
 		'</svg>',

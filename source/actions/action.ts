@@ -1,12 +1,12 @@
 import type {Flag, FlagValues} from '../core/command/flags.ts';
-import {lastRevision} from '../core/ledger/believed.ts';
+import {getLastRevision} from '../core/ledger/believed.ts';
 import {isPending} from '../core/ledger/status.ts';
 import type {HelmOutcome} from '../core/plan/outcome.ts';
-import type {Plan, StopReason} from '../core/plan/types.ts';
+import type {Plan, PlanBlocker} from '../core/plan/types.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
 import type {Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
+import type {AsyncTask} from '../ports/step.ts';
 
 /** What the user asked for, as plain data. `kind` is the action's name; the other keys are its options. */
 export type ActionRequest = {readonly kind: string; readonly [option: string]: unknown};
@@ -80,8 +80,8 @@ export type GroupSupport<Request = ActionRequest, P extends Plan = Plan> = {
 	/** The action's flags that also apply to a group. */
 	readonly flags: readonly Flag[];
 	/** Adapts the request to one release. `alongside` lists the whole group as `NAMESPACE/NAME`. */
-	forMember(request: Request, member: {readonly to: number | null; readonly alongside: readonly string[]}): Request;
-	execute(session: Session, confirmed: {readonly plan: P}, signal: AbortSignal): Steps<HelmOutcome>;
+	forMember(request: Request, member: {readonly to: number | null; readonly groupMembers: readonly string[]}): Request;
+	execute(session: Session, confirmed: {readonly plan: P}, signal: AbortSignal): AsyncTask<HelmOutcome>;
 };
 
 /**
@@ -107,18 +107,18 @@ export type Action<Request extends ActionRequest = ActionRequest, P extends Plan
 	/** Validates arguments without I/O. May return another action's request, or null to list the choices instead. */
 	parse(input: ActionArguments): Result<ActionRequest | null>;
 	/** Builds the plan and runs its preflight checks, whose failures become `plan.reasons`. Must not write. */
-	plan(session: Session, input: Request & PlanTarget, signal: AbortSignal): Steps<P>;
+	plan(session: Session, input: Request & PlanTarget, signal: AbortSignal): AsyncTask<P>;
 	/** Runs a confirmed plan through `executeHelm` or `executeWrites`, which repeat the preflight, back up and journal. */
-	execute(session: Session, input: Request & {readonly plan: P}, signal: AbortSignal): Steps<ActionOutcome>;
+	execute(session: Session, input: Request & {readonly plan: P}, signal: AbortSignal): AsyncTask<ActionOutcome>;
 	/** `to` is the planned target revision, once it is known. */
 	describe(request: Request, release: {readonly name: string; readonly to: number | null}): RequestText;
 	describePlan(plan: P): PlanText;
-	toggles?(request: Request, blockers: readonly StopReason[]): ReadonlyArray<Toggle<Request>>;
+	toggles?(request: Request, blockers: readonly PlanBlocker[]): ReadonlyArray<Toggle<Request>>;
 };
 
 /** Explains the watch that follows an action, and whether the user can already deploy. */
 export const describeWatch = (outcome: ActionOutcome): string => {
-	const isUnlocked = outcome.after !== null && !isPending(lastRevision(outcome.after)?.status ?? null);
-	const subject = 'output' in outcome ? 'Helm has exited.' : 'The release records were updated.';
-	return `${subject} Watching for a late write by the old client.${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`;
+	const isUnlocked = outcome.after !== null && !isPending(getLastRevision(outcome.after)?.status ?? null);
+	const summary = 'output' in outcome ? 'Helm has exited.' : 'The release records were updated.';
+	return `${summary} Watching for a late write by the old client.${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`;
 };

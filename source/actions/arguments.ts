@@ -12,7 +12,7 @@ const readFlags = (argv: readonly string[]): FlagValues => {
 	const list = (name: string): readonly string[] => argv.flatMap(argument => argument.startsWith(`--${name}=`) ? [argument.slice(name.length + 3)] : []);
 	const text = (name: string): string | null => list(name).at(-1) ?? null;
 	const yes = (name: string): boolean => argv.includes(`--${name}`);
-	return {list, text, yes, number: name => parseDuration(text(name) ?? ''), given: name => yes(name) || text(name) !== null};
+	return {list, text, isSet: yes, number: name => parseDuration(text(name) ?? ''), given: name => yes(name) || text(name) !== null};
 };
 
 const noFlags = readFlags([]);
@@ -27,7 +27,7 @@ export const parseGroupRequest = (action: Action, flags: FlagValues = noFlags): 
 		positionals: [],
 		revision: null,
 		flags: {
-			yes: name => source(name).yes(name),
+			isSet: name => source(name).isSet(name),
 			text: name => source(name).text(name),
 			number: name => source(name).number(name),
 			list: name => source(name).list(name),

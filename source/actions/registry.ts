@@ -1,6 +1,6 @@
 import type {Plan} from '../core/plan/types.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
+import type {AsyncTask} from '../ports/step.ts';
 import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
 import {repair} from './repair/action.ts';
@@ -67,9 +67,9 @@ export const getGroupSupport = (name: string): GroupSupport => {
 	return group;
 };
 
-export const planAction = (session: Session, request: ActionRequest, target: PlanTarget, signal: AbortSignal): Steps<Plan> => getAction(request.kind).plan(session, {...request, ...target}, signal);
+export const planAction = (session: Session, request: ActionRequest, target: PlanTarget, signal: AbortSignal): AsyncTask<Plan> => getAction(request.kind).plan(session, {...request, ...target}, signal);
 
-export const executeAction = (session: Session, request: ActionRequest, plan: Plan, signal: AbortSignal): Steps<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
+export const executeAction = (session: Session, request: ActionRequest, plan: Plan, signal: AbortSignal): AsyncTask<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
 
 export const describeHelmRun = (plan: Plan): HelmText => findAction(plan.action)?.describePlan(plan).helm ?? {
 	step: 'run Helm',

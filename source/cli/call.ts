@@ -1,44 +1,44 @@
 import type {Config} from '../core/config/types.ts';
 import {ok, type ExitCode, type Result} from '../core/problem/problem.ts';
-import type {Shown} from '../core/text/shown.ts';
+import type {SafeText} from '../core/text/shown.ts';
 import type {SessionOptions} from '../ports/session-options.ts';
 import type {Session} from '../ports/session.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
 import {reportBug} from './bug.ts';
-import type {Command, Context} from './command.ts';
+import type {Command, CommandContext} from './command.ts';
 import {withInputNotes} from './input-notes.ts';
-import type {Host, StopReason} from './output/host.ts';
+import type {Host, TerminationReason} from './output/host.ts';
 import type {Output} from './output/output.ts';
 import {parseFlags} from './parse/parse-flags.ts';
-import type {NamedRelease} from './parse/release-name.ts';
-import {sessionOptions} from './parse/session-options.ts';
-import {flagsOf} from './usage.ts';
+import type {ReleaseArgument} from './parse/release-name.ts';
+import {parseSessionOptions} from './parse/session-options.ts';
+import {getCommandFlags} from './usage.ts';
 
 /** Injected by the entry point, so that commands import neither the adapters nor the terminal UI. */
-export type Worlds = {
+export type SessionFactories = {
 	readonly compose: (options: SessionOptions) => Promise<Result<Session>>;
 	readonly composeLocal: (options: SessionOptions) => Promise<LocalSession>;
 	readonly composeConfig: (options: SessionOptions) => Promise<Result<Config>>;
-	readonly startInterface: (session: Session, options: SessionOptions & {readonly release?: NamedRelease}) => Promise<ExitCode>;
+	readonly startInterface: (session: Session, options: SessionOptions & {readonly release?: ReleaseArgument}) => Promise<ExitCode>;
 };
 
 /** The dependencies of one CLI invocation. */
-export type Run = {
+export type CliRuntime = {
 	readonly host: Host;
-	readonly worlds: Worlds;
+	readonly backends: SessionFactories;
 	readonly output: Output;
 };
 
 /** Parses a command's arguments and runs it, aborting it on an interrupt. */
-export const call = async (command: Command, tokens: readonly string[], {host, worlds, output}: Run): Promise<ExitCode> => {
-	const parsed = parseFlags(tokens, flagsOf(command), `\`helm-triage help ${command.name}\` lists its flags.`);
+export const invokeCommand = async (command: Command, tokens: readonly string[], {host, backends: factories, output}: CliRuntime): Promise<ExitCode> => {
+	const parsed = parseFlags(tokens, getCommandFlags(command), `\`helm-triage help ${command.name}\` lists its flags.`);
 
 	if (!parsed.ok) {
 		return output.problem(parsed.problem);
 	}
 
-	const {words, flags} = parsed.value;
-	const options = sessionOptions(flags, host.environment);
+	const {positionals, flags} = parsed.value;
+	const options = parseSessionOptions(flags, host.environment);
 
 	if (!options.ok) {
 		return output.problem(options.problem);
@@ -47,22 +47,22 @@ export const call = async (command: Command, tokens: readonly string[], {host, w
 	const requested = (command.outputs.length > 1 ? flags.text('output') : null) ?? command.outputs[0];
 	const format = requested === 'yaml' && !command.outputs.includes('yaml') ? 'json' : requested;
 	const writer = requested === 'yaml' ? await withYaml(output) : output;
-	const stopper = new AbortController();
-	let stopped: StopReason | null = null;
-	const release = host.onStop(reason => {
-		stopped ??= reason;
-		stopper.abort();
+	const controller = new AbortController();
+	let stopReason: TerminationReason | null = null;
+	const removeStopHandler = host.onStop(reason => {
+		stopReason ??= reason;
+		controller.abort();
 	});
 
-	const forget = host.onCrash(error => reportBug(error, host, output));
+	const removeCrashHandler = host.onCrash(error => reportBug(error, host, output));
 
 	try {
-		const code = await command.run(context(command, {words, flags, format, options: options.value}, {host, worlds, output: writer}, stopper.signal));
+		const code = await command.run(createCommandContext(command, {positionals, flags, format, options: options.value}, {host, backends: factories, output: writer}, controller.signal));
 		// A closed pipe, as with `| head`, is not an error.
-		return stopped === 'closed' ? 0 : code;
+		return stopReason === 'closed' ? 0 : code;
 	} finally {
-		release();
-		forget();
+		removeStopHandler();
+		removeCrashHandler();
 	}
 };
 
@@ -72,20 +72,20 @@ const withYaml = async (output: Output): Promise<Output> => {
 	return {
 		...output,
 		json(value) {
-			output.print(printYaml(value) as Shown);
+			output.print(printYaml(value) as SafeText);
 		},
 	};
 };
 
-type Call = Pick<Context, 'words' | 'flags' | 'format' | 'options'>;
+type ParsedCommandLine = Pick<CommandContext, 'positionals' | 'flags' | 'format' | 'options'>;
 
-const context = (command: Command, {words, flags, format, options}: Call, {host, worlds, output}: Run, signal: AbortSignal): Context => ({
-	words,
+const createCommandContext = (command: Command, {positionals, flags, format, options}: ParsedCommandLine, {host, backends: factories, output}: CliRuntime, signal: AbortSignal): CommandContext => ({
+	positionals,
 	flags,
 	format,
 	options,
 	async open() {
-		const session = await worlds.compose(options);
+		const session = await factories.compose(options);
 
 		if (!session.ok) {
 			return session;
@@ -95,22 +95,22 @@ const context = (command: Command, {words, flags, format, options}: Call, {host,
 		return ok(withInputNotes(session.value, output, command.name !== 'list'));
 	},
 	async openLocal() {
-		const session = await worlds.composeLocal(options);
+		const session = await factories.composeLocal(options);
 		output.redactWith(session.redactor);
 		return session;
 	},
-	openConfig: async () => worlds.composeConfig(options),
+	openConfig: async () => factories.composeConfig(options),
 	output,
 	get canAsk() {
 		return host.stdinIsTerminal && host.stderr.isTerminal;
 	},
-	async ask(question, until = signal) {
+	async ask(question, promptSignal = signal) {
 		if (!host.stdinIsTerminal || !host.stderr.isTerminal) {
 			return null;
 		}
 
 		host.stderr.write(`${question} `);
-		return host.readLine(until);
+		return host.readLine(promptSignal);
 	},
 	signal,
 });

@@ -1,7 +1,7 @@
 import type {Flag as BaseFlag, FlagValues} from '../core/command/flags.ts';
 import type {Config} from '../core/config/types.ts';
 import type {ExitCode, Result} from '../core/problem/problem.ts';
-import type {Shown} from '../core/text/shown.ts';
+import type {SafeText} from '../core/text/shown.ts';
 import type {SessionOptions} from '../ports/session-options.ts';
 import type {Session} from '../ports/session.ts';
 import type {LocalSession} from '../use-cases/decode-file.ts';
@@ -13,9 +13,9 @@ export type Flag = BaseFlag & {
 };
 
 /** A command's parsed arguments, session factories and output writer. */
-export type Context = {
+export type CommandContext = {
 	/** The positional arguments after the command name. */
-	readonly words: readonly string[];
+	readonly positionals: readonly string[];
 	readonly flags: FlagValues;
 	/** One of the command's `outputs`. */
 	readonly format: string;
@@ -33,7 +33,7 @@ export type Context = {
 	 * Prompts for a line of input. Returns null without a terminal, at end of input, or when `abortSignal` (by default
 	 * the command's signal) aborts.
 	 */
-	readonly ask: (question: Shown, until?: AbortSignal) => Promise<string | null>;
+	readonly ask: (question: SafeText, abortSignal?: AbortSignal) => Promise<string | null>;
 	/** Aborts on Ctrl-C or when the output pipe is closed. */
 	readonly signal: AbortSignal;
 };
@@ -56,5 +56,5 @@ export type Command = {
 	 * `json` and prints the result as YAML.
 	 */
 	readonly outputs: readonly [string, ...string[]];
-	readonly run: (context: Context) => Promise<ExitCode>;
+	readonly run: (context: CommandContext) => Promise<ExitCode>;
 };

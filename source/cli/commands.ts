@@ -1,17 +1,17 @@
 import {listActions} from '../actions/registry.ts';
-import {history} from './commands/history.ts';
-import {list} from './commands/list.ts';
-import {show} from './commands/show.ts';
-import type {Registry} from './registry.ts';
+import {historyCommand} from './commands/history.ts';
+import {listCommand} from './commands/list.ts';
+import {showCommand} from './commands/show.ts';
+import type {CommandRegistry} from './registry.ts';
 
 /** One command for each registered action, and `group`. */
-export const actionCommands = (): Registry => ({
+export const createActionCommands = (): CommandRegistry => ({
 	...Object.fromEntries(listActions().map(action => [action.name, async () => {
-		const {actionCommand} = await import('./commands/action.ts');
+		const {createActionCommand: actionCommand} = await import('./commands/action.ts');
 		return actionCommand(action);
 	}])),
 	async group() {
-		const {groupCommand} = await import('./commands/group.ts');
+		const {createGroupCommand: groupCommand} = await import('./commands/group.ts');
 		return groupCommand();
 	},
 });
@@ -20,43 +20,43 @@ export const actionCommands = (): Registry => ({
  * The commands in help order. Small, frequently used ones are imported eagerly; the rest load on demand to keep startup
  * fast.
  */
-export const commands: Registry = {
+export const commands: CommandRegistry = {
 	async list() {
-		return list;
+		return listCommand;
 	},
 	async history() {
-		return history;
+		return historyCommand;
 	},
 	async show() {
-		return show;
+		return showCommand;
 	},
 	async diff() {
-		const {diff} = await import('./commands/diff.ts');
+		const {diffCommand: diff} = await import('./commands/diff.ts');
 		return diff;
 	},
 	async drift() {
-		const {drift} = await import('./commands/drift.ts');
+		const {driftCommand: drift} = await import('./commands/drift.ts');
 		return drift;
 	},
 	async triage() {
 		const {triage} = await import('./commands/triage.ts');
 		return triage;
 	},
-	...actionCommands(),
+	...createActionCommands(),
 	async report() {
-		const {report} = await import('./commands/report.ts');
+		const {reportCommand: report} = await import('./commands/report.ts');
 		return report;
 	},
 	async explain() {
-		const {explain} = await import('./commands/explain.ts');
+		const {explainCommand: explain} = await import('./commands/explain.ts');
 		return explain;
 	},
 	async decode() {
-		const {decode} = await import('./commands/decode.ts');
+		const {decodeCommand: decode} = await import('./commands/decode.ts');
 		return decode;
 	},
 	async runbook() {
-		const {runbook} = await import('./commands/runbook.ts');
+		const {runbookCommand: runbook} = await import('./commands/runbook.ts');
 		return runbook;
 	},
 };

@@ -1,20 +1,20 @@
 import type {ExitCode} from '../core/problem/problem.ts';
-import type {Worlds} from './call.ts';
+import type {SessionFactories} from './call.ts';
 import {commands} from './commands.ts';
 import type {Host} from './output/host.ts';
-import type {Registry} from './registry.ts';
-import {run} from './run.ts';
+import type {CommandRegistry} from './registry.ts';
+import {runCommandLine} from './run.ts';
 import {versionCommand} from './version.ts';
 
 /** The main commands, plus those that mirror Helm's. */
-export const allCommands: Registry = {
+export const allCommands: CommandRegistry = {
 	...commands,
 	async status() {
 		const {status} = await import('./commands/status.ts');
 		return status;
 	},
 	async get() {
-		const {get} = await import('./commands/show.ts');
+		const {getCommand: get} = await import('./commands/show.ts');
 		return get;
 	},
 	async completion() {
@@ -24,4 +24,4 @@ export const allCommands: Registry = {
 	version: async () => versionCommand,
 };
 
-export const runEvery = async (line: readonly string[], host: Host, worlds: Worlds): Promise<ExitCode> => run(line, host, worlds, allCommands);
+export const runWithAllCommands = async (argv: readonly string[], host: Host, backends: SessionFactories): Promise<ExitCode> => runCommandLine(argv, host, backends, allCommands);

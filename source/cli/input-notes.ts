@@ -6,7 +6,7 @@ Prints what was stripped from, or skipped in, the files of `--from` the first ti
 `includeErrors` is false for a command that reports unreadable files itself.
 */
 export const withInputNotes = (session: Session, output: Output, includeErrors: boolean): Session => {
-	if (session.world !== 'folder') {
+	if (session.backend !== 'folder') {
 		return session;
 	}
 
@@ -19,8 +19,8 @@ export const withInputNotes = (session: Session, output: Output, includeErrors: 
 				const listing = yield * session.store.list(scope, signal);
 				if (listing.ok && !isReported) {
 					isReported = true;
-					const {notes = [], unread} = listing.value;
-					for (const note of [...notes, ...includeErrors ? unread.map(({message}) => message) : []]) {
+					const {notes = [], readErrors} = listing.value;
+					for (const note of [...notes, ...includeErrors ? readErrors.map(({message}) => message) : []]) {
 						output.remark(output.line(note));
 					}
 				}

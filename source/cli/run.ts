@@ -2,18 +2,18 @@ import type {ExitCode} from '../core/problem/problem.ts';
 import {createRedactor} from '../core/redact/create-redactor.ts';
 import type {Redactor} from '../core/redact/redactor.ts';
 import {reportBug} from './bug.ts';
-import {call, type Run, type Worlds} from './call.ts';
-import {openInterface, openRelease, unknownCommand} from './open-interface.ts';
-import {wantsColour} from './output/colour.ts';
+import {invokeCommand, type CliRuntime, type SessionFactories} from './call.ts';
+import {openTerminalUi, openRelease, createUnknownCommandError} from './open-interface.ts';
+import {shouldUseColor} from './output/colour.ts';
 import type {Host} from './output/host.ts';
 import {createOutput, type Output} from './output/output.ts';
-import {globalFlags, outputFlag} from './parse/global-flags.ts';
-import {beforeSeparator, splitCommand} from './parse/parse-flags.ts';
-import {commandNames, loadCommand, loadCommands, type Registry} from './registry.ts';
-import {commandUsage, usage} from './usage.ts';
+import {globalFlags, createOutputFlag} from './parse/global-flags.ts';
+import {takeBeforeSeparator, splitCommand} from './parse/parse-flags.ts';
+import {listCommandNames, loadCommand, loadCommands, type CommandRegistry} from './registry.ts';
+import {formatCommandHelp, formatMainHelp} from './usage.ts';
 
 /** Redacts output printed before a session exists, such as an invalid flag that contains a token. */
-const ownRedactor = (): Redactor => {
+const createStartupRedactor = (): Redactor => {
 	const key = crypto.getRandomValues(new Uint8Array(32));
 	return createRedactor(key);
 };
@@ -21,56 +21,56 @@ const ownRedactor = (): Redactor => {
 /**
  * Runs a command line and returns its exit code. All errors, including internal ones, are reported on standard error.
  */
-export const run = async (line: readonly string[], host: Host, worlds: Worlds, commands: Registry): Promise<ExitCode> => {
-	const refused = line.some(token => token === '--no-color' || token === '--no-color=true');
-	const colour = wantsColour({isTerminal: host.stdout.isTerminal, refused, environment: host.environment});
-	const output = createOutput(host, ownRedactor(), colour);
+export const runCommandLine = async (argv: readonly string[], host: Host, backends: SessionFactories, commands: CommandRegistry): Promise<ExitCode> => {
+	const isColorDisabled = argv.some(token => token === '--no-color' || token === '--no-color=true');
+	const color = shouldUseColor({isTerminal: host.stdout.isTerminal, refused: isColorDisabled, environment: host.environment});
+	const output = createOutput(host, createStartupRedactor(), color);
 
 	try {
-		return await dispatch(line, commands, {host, worlds, output});
+		return await dispatchCommand(argv, commands, {host, backends, output});
 	} catch (error) {
 		return reportBug(error, host, output);
 	}
 };
 
-const dispatch = async (line: readonly string[], commands: Registry, context: Run): Promise<ExitCode> => {
+const dispatchCommand = async (argv: readonly string[], commands: CommandRegistry, context: CliRuntime): Promise<ExitCode> => {
 	const {output} = context;
-	if (line[0] === '__complete') {
+	if (argv[0] === '__complete') {
 		const {printCompletions} = await import('./commands/completion.ts');
-		return printCompletions(line.slice(line[1] === '--' ? 2 : 1), commands, context);
+		return printCompletions(argv.slice(argv[1] === '--' ? 2 : 1), commands, context);
 	}
 
-	const {command: name, tokens} = splitCommand(line, [...globalFlags, outputFlag(['table'])], commandNames(commands));
-	const wantsHelp = beforeSeparator(tokens).some(token => token === '--help' || token === '-h');
+	const {command: name, tokens} = splitCommand(argv, [...globalFlags, createOutputFlag(['table'])], listCommandNames(commands));
+	const wantsHelp = takeBeforeSeparator(tokens).some(token => token === '--help' || token === '-h');
 
 	if (name === 'help' || (wantsHelp && name === null)) {
-		return help(name === 'help' ? splitCommand(tokens, globalFlags, commandNames(commands)).command : null, commands, output);
+		return printHelp(name === 'help' ? splitCommand(tokens, globalFlags, listCommandNames(commands)).command : null, commands, output);
 	}
 
 	if (name === null) {
-		return openInterface(tokens, commandNames(commands), context);
+		return openTerminalUi(tokens, listCommandNames(commands), context);
 	}
 
 	if (wantsHelp) {
-		return help(name, commands, output);
+		return printHelp(name, commands, output);
 	}
 
 	const command = await loadCommand(commands, name);
-	return command === null ? openRelease(name, line, commandNames(commands), context) : call(command, tokens, context);
+	return command === null ? openRelease(name, argv, listCommandNames(commands), context) : invokeCommand(command, tokens, context);
 };
 
-const help = async (name: string | null, commands: Registry, output: Output): Promise<ExitCode> => {
+const printHelp = async (name: string | null, commands: CommandRegistry, output: Output): Promise<ExitCode> => {
 	if (name === null || name === 'help') {
-		output.print(usage(await loadCommands(commands)));
+		output.print(formatMainHelp(await loadCommands(commands)));
 		return 0;
 	}
 
 	const command = await loadCommand(commands, name);
 
 	if (command === null) {
-		return output.problem(unknownCommand(name, commandNames(commands)));
+		return output.problem(createUnknownCommandError(name, listCommandNames(commands)));
 	}
 
-	output.print(commandUsage(command));
+	output.print(formatCommandHelp(command));
 	return 0;
 };

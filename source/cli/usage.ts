@@ -1,7 +1,7 @@
-import type {Shown} from '../core/text/shown.ts';
-import {wrap} from '../core/text/wrap.ts';
+import type {SafeText} from '../core/text/shown.ts';
+import {wrapText} from '../core/text/wrap.ts';
 import type {Command, Flag} from './command.ts';
-import {globalFlags, outputFlag} from './parse/global-flags.ts';
+import {globalFlags, createOutputFlag} from './parse/global-flags.ts';
 
 export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 	[0, 'Success (list and history: whatever state the releases are in)'],
@@ -18,21 +18,21 @@ export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 ];
 
 /** Returns a command's own flags, its output flag and the global flags. */
-export const flagsOf = (command: Command): readonly Flag[] => [...command.flags, ...(command.outputs.length > 1 ? [outputFlag(command.outputs)] : []), ...globalFlags];
+export const getCommandFlags = (command: Command): readonly Flag[] => [...command.flags, ...(command.outputs.length > 1 ? [createOutputFlag(command.outputs)] : []), ...globalFlags];
 
-const valueWords = ({value, bare}: Flag): string => value === null ? '' : (bare === null ? ` ${value}` : `[=${value}]`);
+const formatFlagValueSyntax = ({value, bare}: Flag): string => value === null ? '' : (bare === null ? ` ${value}` : `[=${value}]`);
 
 /** One flag as it is written in help: `-n, --namespace NAME`, `--wait[=watcher|legacy]`. */
-const flagWords = (flag: Flag): string => `${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${valueWords(flag)}`;
+const formatFlagSyntax = (flag: Flag): string => `${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${formatFlagValueSyntax(flag)}`;
 
 const helpWidth = 80;
 
 /** A longer term gets a line of its own, so that descriptions keep enough room. */
 const maxTermWidth = 26;
 
-type Definition = readonly [term: string, description: string];
+type HelpEntry = readonly [term: string, description: string];
 
-const examples: readonly Definition[] = [
+const helpExamples: readonly HelpEntry[] = [
 	['helm-triage', 'Browse releases in the terminal UI'],
 	['helm-triage --demo', 'Try it without a cluster'],
 	['helm-triage api -n shop', 'Open one release'],
@@ -44,53 +44,53 @@ const examples: readonly Definition[] = [
 ];
 
 /** Commands that are not listed here are actions, so a new action needs no entry. */
-const groups: ReadonlyArray<readonly [title: string, names: readonly string[] | 'actions']> = [
+const commandGroups: ReadonlyArray<readonly [title: string, names: readonly string[] | 'actions']> = [
 	['Diagnose problems', ['list', 'triage', 'status', 'explain', 'runbook']],
 	['Inspect a release', ['history', 'diff', 'drift', 'show', 'get', 'decode', 'report']],
 	['Fix a release (shows a plan and asks first)', 'actions'],
 	['Other commands', ['completion', 'version']],
 ];
 
-const formatDefinitions = (rows: readonly Definition[], width: number): readonly string[] => rows.flatMap(([term, description]) => {
-	const lines = [...term.length > width ? [''] : [], ...wrap(description as Shown, helpWidth - width - 4)];
+const formatDefinitions = (rows: readonly HelpEntry[], width: number): readonly string[] => rows.flatMap(([term, description]) => {
+	const lines = [...term.length > width ? [''] : [], ...wrapText(description as SafeText, helpWidth - width - 4)];
 	return lines.map((line, index) => `${(index === 0 ? term : '').padEnd(width)}  ${line}`.trimEnd());
 });
 
-const widestTerm = (rows: readonly Definition[]): number => Math.max(...rows.map(([term]) => term.length));
+const getMaxTermWidth = (rows: readonly HelpEntry[]): number => Math.max(...rows.map(([term]) => term.length));
 
 const formatFlags = (flags: readonly Flag[]): readonly string[] => formatDefinitions(
-	flags.map(flag => [flagWords(flag), [flag.summary, ...(flag.aliases ?? []).map(alias => `(also --${alias})`)].join(' ')]),
+	flags.map(flag => [formatFlagSyntax(flag), [flag.summary, ...(flag.aliases ?? []).map(alias => `(also --${alias})`)].join(' ')]),
 	maxTermWidth,
 );
 
-const section = (title: string, lines: readonly string[]): string => lines.length === 0 ? '' : [title, ...lines].join('\n  ');
+const formatHelpSection = (title: string, lines: readonly string[]): string => lines.length === 0 ? '' : [title, ...lines].join('\n  ');
 
-const paragraph = (text: string): string => wrap(text as Shown, helpWidth).join('\n');
+const wrapHelpParagraph = (text: string): string => wrapText(text as SafeText, helpWidth).join('\n');
 
 /** Help contains no user data, so it needs no redaction. */
-const joinSections = (sections: readonly string[]): Shown => sections.filter(Boolean).join('\n\n') as Shown;
+const joinSections = (sections: readonly string[]): SafeText => sections.filter(Boolean).join('\n\n') as SafeText;
 
-export const usage = (commands: readonly Command[]): Shown => {
-	const rows = commands.map(({name, summary}): Definition => [name, summary]);
-	const grouped = new Set(groups.flatMap(([, names]) => names));
+export const formatMainHelp = (commands: readonly Command[]): SafeText => {
+	const rows = commands.map(({name, summary}): HelpEntry => [name, summary]);
+	const grouped = new Set(commandGroups.flatMap(([, names]) => names));
 	return joinSections([
 		'Find out why a Helm release is broken, and fix it safely.',
-		section('Examples', formatDefinitions(examples, widestTerm(examples))),
-		section('Usage', ['helm-triage [[NAMESPACE/]NAME[@REVISION]] [flags]', 'helm-triage COMMAND [flags]', 'helm-triage help COMMAND']),
-		...groups.map(([title, names]) => {
+		formatHelpSection('Examples', formatDefinitions(helpExamples, getMaxTermWidth(helpExamples))),
+		formatHelpSection('Usage', ['helm-triage [[NAMESPACE/]NAME[@REVISION]] [flags]', 'helm-triage COMMAND [flags]', 'helm-triage help COMMAND']),
+		...commandGroups.map(([title, names]) => {
 			const members = names === 'actions' ? rows.filter(([name]) => !grouped.has(name)) : names.flatMap(name => rows.filter(([term]) => term === name));
-			return section(title, formatDefinitions(members, widestTerm(rows)));
+			return formatHelpSection(title, formatDefinitions(members, getMaxTermWidth(rows)));
 		}),
-		section('Global flags', formatFlags(globalFlags)),
-		section('Exit codes', formatDefinitions(exitCodes.map(([code, meaning]) => [String(code).padStart(3), meaning]), 3)),
+		formatHelpSection('Global flags', formatFlags(globalFlags)),
+		formatHelpSection('Exit codes', formatDefinitions(exitCodes.map(([code, meaning]) => [String(code).padStart(3), meaning]), 3)),
 	]);
 };
 
-export const commandUsage = (command: Command): Shown => joinSections([
-	paragraph(command.summary),
-	section('Examples', (command.examples ?? []).map(line => `helm-triage ${line}`)),
-	section('Usage', command.usage.map(line => `helm-triage ${line}`)),
-	...command.notes.map(note => paragraph(note)),
-	section('Flags', formatFlags(flagsOf(command).filter(flag => !globalFlags.includes(flag)))),
-	section('Global flags', formatFlags(globalFlags)),
+export const formatCommandHelp = (command: Command): SafeText => joinSections([
+	wrapHelpParagraph(command.summary),
+	formatHelpSection('Examples', (command.examples ?? []).map(line => `helm-triage ${line}`)),
+	formatHelpSection('Usage', command.usage.map(line => `helm-triage ${line}`)),
+	...command.notes.map(note => wrapHelpParagraph(note)),
+	formatHelpSection('Flags', formatFlags(getCommandFlags(command).filter(flag => !globalFlags.includes(flag)))),
+	formatHelpSection('Global flags', formatFlags(globalFlags)),
 ]);

@@ -1,7 +1,7 @@
-import {yes} from '../core/command/flags.ts';
-import {words} from '../core/text/shown.ts';
+import {defineBooleanFlag} from '../core/command/flags.ts';
+import {safeLiteral} from '../core/text/shown.ts';
 import type {Command} from './command.ts';
-import {expectWords} from './parse/words.ts';
+import {checkArgumentCount} from './parse/words.ts';
 
 /** A constant, so that `--version` reads no file. A test checks that it matches `package.json`. */
 export const version = '0.1.0';
@@ -11,15 +11,15 @@ export const versionCommand: Command = {
 	summary: 'Print the version of helm-triage',
 	usage: ['version'],
 	notes: [],
-	flags: [yes('short', 'Print only the version number (the default)')],
+	flags: [defineBooleanFlag('short', 'Print only the version number (the default)')],
 	outputs: ['text'],
 	async run(context) {
-		const checked = expectWords(context.words, 0, 0, versionCommand);
+		const checked = checkArgumentCount(context.positionals, 0, 0, versionCommand);
 		if (!checked.ok) {
 			return context.output.problem(checked.problem);
 		}
 
-		context.output.print(words(version));
+		context.output.print(safeLiteral(version));
 		return 0;
 	},
 };

@@ -1,6 +1,6 @@
 import type {ClusterIdentity} from '../core/helm/cluster-identity.ts';
 import type {ObjectName} from '../core/manifest/address.ts';
-import type {LiveObject} from '../core/object/live-object.ts';
+import type {LiveObjectMetadata} from '../core/object/live-object.ts';
 import type {Result} from '../core/problem/problem.ts';
 import type {JsonValue} from '../core/record/types.ts';
 
@@ -19,7 +19,7 @@ export type Discovery = {
 	 * Group versions that did not respond, such as `metrics.k8s.io/v1beta1`. This usually means that an aggregated API
 	 * server is down.
 	 */
-	readonly unanswered: readonly string[];
+	readonly unavailableGroups: readonly string[];
 };
 
 /**
@@ -29,7 +29,7 @@ export type Discovery = {
  * - `absent`: it does not exist.
  * - `unseen`: unknown, because the offline input has nothing of that kind and namespace.
  */
-export type LiveAnswer =
+export type ResourceLookup =
 	| {readonly found: 'here'; readonly value: JsonValue}
 	| {readonly found: 'absent'}
 	| {readonly found: 'unseen'};
@@ -74,7 +74,7 @@ export type ApplyConflict = {
  * policy denial.
  * - `not-found`: the kind or namespace does not exist.
  */
-export type ApplyAnswer =
+export type DryRunApplyResult =
 	| {readonly kind: 'applied'; readonly value: JsonValue}
 	| {readonly kind: 'conflict'; readonly conflicts: readonly ApplyConflict[]; readonly message: string}
 	| {readonly kind: 'refused'; readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other'; readonly message: string; readonly verb: string | null};
@@ -94,7 +94,7 @@ export type LogQuery = {
  * An RBAC permission to check. `group` is empty for the core group, `resource` may be a subresource such as `pods/log`,
  * and `namespace` is null for cluster scope.
  */
-export type RightQuestion = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null};
+export type PermissionQuery = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null};
 
 /**
  * Read-only access to everything in the cluster other than release records.
@@ -115,19 +115,19 @@ export type Cluster = {
 	 * Reads a live resource's metadata, or null if it does not exist. Errors: `forbidden`, or `not-found` if the
 	 * offline input does not cover it.
 	 */
-	readonly look: (target: ObjectName, signal: AbortSignal) => Promise<Result<LiveObject | null>>;
+	readonly getMetadata: (target: ObjectName, signal: AbortSignal) => Promise<Result<LiveObjectMetadata | null>>;
 	/**
 	 * Reads live resources and returns one result per target, in order, so a `forbidden` error does not affect the
 	 * others. The namespace defaults to the session's.
 	 */
-	readonly read: (targets: readonly ObjectName[], signal: AbortSignal) => Promise<ReadonlyArray<Result<LiveAnswer>>>;
+	readonly read: (targets: readonly ObjectName[], signal: AbortSignal) => Promise<ReadonlyArray<Result<ResourceLookup>>>;
 	/**
 	 * Lists resources of one kind, following pagination. A kind that is not served gives an empty list. Errors:
 	 * `forbidden`, or `not-found` if the offline input does not cover that kind and namespace.
 	 */
 	readonly list: (query: ListQuery, signal: AbortSignal) => Promise<Result<readonly JsonValue[]>>;
 	/** Runs a server-side apply as a dry run. Fails with `usage` if there is no API server. */
-	readonly dryRunApply: (query: DryRunQuery, signal: AbortSignal) => Promise<Result<ApplyAnswer>>;
+	readonly dryRunApply: (query: DryRunQuery, signal: AbortSignal) => Promise<Result<DryRunApplyResult>>;
 	/**
 	 * Reads the last lines of a container's log, unredacted and oldest first. Returns null if the pod or container
 	 * instance does not exist. Fails with `not-found` for offline input without logs.
@@ -137,7 +137,7 @@ export type Cluster = {
 	 * Checks the user's RBAC permissions without storing anything. Results are in query order, with null for unknown.
 	 * Fails with `not-found` for offline input.
 	 */
-	readonly may: (questions: readonly RightQuestion[], signal: AbortSignal) => Promise<Result<ReadonlyArray<boolean | null>>>;
+	readonly checkAccess: (queries: readonly PermissionQuery[], signal: AbortSignal) => Promise<Result<ReadonlyArray<boolean | null>>>;
 	/**
 	 * Returns the authenticated username, or null if the server does not report it, as older versions do not. Fails
 	 * with `not-found` for offline input.

@@ -1,4 +1,4 @@
-import type {HelmFound} from '../core/helm/found.ts';
+import type {HelmBinary} from '../core/helm/found.ts';
 import type {HelmProcess} from '../core/lock/own-run.ts';
 import type {Result} from '../core/problem/problem.ts';
 
@@ -24,7 +24,7 @@ export type HelmRunner = {
 	 * Finds the Helm binary and its version without contacting a cluster. Errors: `helm-missing`, or `helm-unsupported`
 	 * if the version cannot be parsed.
 	 */
-	readonly find: (signal: AbortSignal) => Promise<Result<HelmFound>>;
+	readonly find: (signal: AbortSignal) => Promise<Result<HelmBinary>>;
 	/** Lists local Helm processes that earlier helm-triage runs left running, for example after a lost terminal. */
 	readonly running: () => Promise<readonly HelmProcess[]>;
 	/**

@@ -15,7 +15,7 @@ export type RecordContent = {
  * Errors: `moved` if another client changed, deleted or recreated the record (nothing is written), `forbidden`, and
  * connection errors.
  */
-export type LedgerWriter = {
+export type ReleaseRecordWriter = {
 	/** Replaces only the payload and labels, and returns the updated record. Requires the `update` permission. */
 	readonly rewrite: (record: StoredRecord, content: RecordContent) => Promise<Result<StoredRecord>>;
 	/** Requires the `delete` permission. */

@@ -1,5 +1,5 @@
-import type {Propagation} from '../core/plan/types.ts';
-import type {ObjectContent} from '../core/plan/writes/object-patch.ts';
+import type {PropagationPolicy} from '../core/plan/types.ts';
+import type {ResourcePatchContent} from '../core/plan/writes/object-patch.ts';
 import type {Result} from '../core/problem/problem.ts';
 import type {JsonValue} from '../core/record/types.ts';
 
@@ -11,9 +11,9 @@ import type {JsonValue} from '../core/record/types.ts';
  * Errors: `moved` if another client changed, deleted or recreated the resource (nothing is written), `forbidden`,
  * `server-error` if the API server or a webhook rejects the write, and connection errors.
  */
-export type ObjectWriter = {
+export type ResourceWriter = {
 	/** Sends a JSON patch and returns the updated resource. Requires the `patch` permission. */
-	readonly patch: (live: JsonValue, content: ObjectContent) => Promise<Result<JsonValue>>;
+	readonly patch: (live: JsonValue, content: ResourcePatchContent) => Promise<Result<JsonValue>>;
 	/** Deletes a resource without waiting for its finalizers. Requires the `delete` permission. */
-	readonly remove: (live: JsonValue, propagation: Propagation) => Promise<Result<null>>;
+	readonly remove: (live: JsonValue, propagation: PropagationPolicy) => Promise<Result<null>>;
 };

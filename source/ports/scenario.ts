@@ -3,7 +3,7 @@ import type {JsonValue} from '../core/record/types.ts';
 import type {ServedKind} from './cluster.ts';
 
 /** A recorded resource, exactly as the API returned it. */
-export type ScenarioObject = {
+export type ScenarioResource = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly namespace: string | null;
@@ -22,10 +22,10 @@ export type ScenarioLog = {
 };
 
 /** A kind whose resources were all recorded in these namespaces. */
-export type ListedKind = {readonly apiVersion: string; readonly kind: string; readonly namespaces: readonly string[]};
+export type FullyRecordedKind = {readonly apiVersion: string; readonly kind: string; readonly namespaces: readonly string[]};
 
 /** The contents of `scenario.json`: information about the cluster that its resources do not contain. */
-export type ScenarioFacts = {
+export type ScenarioMetadata = {
 	/** A short name for the UI header. */
 	readonly name: string;
 	/** Server time of the recording, milliseconds since the epoch. */
@@ -47,7 +47,7 @@ export type ScenarioFacts = {
 	 * The kinds and namespaces that were recorded in full. Within them, a resource missing from the recording did not
 	 * exist.
 	 */
-	readonly listed: readonly ListedKind[];
+	readonly listed: readonly FullyRecordedKind[];
 	/** The logs that were recorded; most recordings have none. */
 	readonly logs: readonly ScenarioLog[];
 };
@@ -56,7 +56,7 @@ export type ScenarioFacts = {
  * A recorded cluster: a directory of resource dumps plus `scenario.json`. Used for test fixtures, the demo and
  * screenshots.
  */
-export type Scenario = ScenarioFacts & {
+export type Scenario = ScenarioMetadata & {
 	readonly records: readonly StoredRecord[];
-	readonly objects: readonly ScenarioObject[];
+	readonly objects: readonly ScenarioResource[];
 };

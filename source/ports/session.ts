@@ -5,15 +5,15 @@ import type {Clock} from './clock.ts';
 import type {Cluster} from './cluster.ts';
 import type {FileSystem} from './file-system.ts';
 import type {HelmRunner} from './helm-runner.ts';
-import type {LedgerStore} from './ledger-store.ts';
-import type {LedgerWriter} from './ledger-writer.ts';
-import type {ObjectWriter} from './object-writer.ts';
+import type {ReleaseStore} from './ledger-store.ts';
+import type {ReleaseRecordWriter} from './ledger-writer.ts';
+import type {ResourceWriter} from './object-writer.ts';
 
 /** Caches decoded release records, so that each version of a record is decoded only once. */
 type RecordCache = Map<string, DecodedRecord>;
 
 /** The target cluster and namespace, resolved once from flags, the environment and the kubeconfig. */
-export type Place = {
+export type ClusterLocation = {
 	readonly context: string | null;
 	readonly server: string | null;
 	/** The default namespace for release names. */
@@ -37,14 +37,14 @@ export type TerminalSharing = {
 
 /** The backend, services and settings for one run of the program. */
 export type Session = {
-	readonly world: 'cluster' | 'folder' | 'demo';
-	readonly place: Place;
+	readonly backend: 'cluster' | 'folder' | 'demo';
+	readonly location: ClusterLocation;
 	readonly driver: 'secret' | 'configmap' | null;
-	readonly store: LedgerStore;
+	readonly store: ReleaseStore;
 	/** Null for offline input and in read-only mode. */
-	readonly writer: LedgerWriter | null;
+	readonly writer: ReleaseRecordWriter | null;
 	/** Writes live resources. Null for offline input and in read-only mode. */
-	readonly objects: ObjectWriter | null;
+	readonly objects: ResourceWriter | null;
 	readonly cluster: Cluster | null;
 	readonly helm: HelmRunner | null;
 	/** Absent for backends that never prompt for a login. */
@@ -58,7 +58,7 @@ export type Session = {
 	 * Flags that point another helm-triage command at the same backend: `--demo`, `--from=PATH`, or the context and
 	 * kubeconfig flags. Excludes the namespace.
 	 */
-	readonly ownFlags: readonly string[];
+	readonly connectionFlags: readonly string[];
 	readonly readOnly: boolean;
 	/** The minimum age in seconds before a lock is considered stale without direct evidence. */
 	readonly staleAfter: number;

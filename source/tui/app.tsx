@@ -1,33 +1,33 @@
 import {useApp, useInput, usePaste} from 'ink';
 import {useEffect, useMemo, useSyncExternalStore, type ReactElement} from 'react';
 import {Frame} from './frame.tsx';
-import {createFrames} from './frames.ts';
+import {createFrameSelector} from './frames.ts';
 import {splitKeystrokes} from './keys/keystroke.ts';
-import type {Message} from './root/message.ts';
+import type {UiMessage} from './root/message.ts';
 import type {RootState} from './root/state.ts';
 import type {Store} from './runtime/store.ts';
-import type {Show} from './show.ts';
+import type {ModelSanitizer} from './show.ts';
 import {GlyphProvider} from './theme/context.ts';
 import type {Glyphs} from './theme/glyphs.ts';
 
 /** Callbacks that exit or suspend the UI, available once the app has mounted. */
-export type Controls = {
+export type AppControls = {
 	readonly exit: () => void;
 	readonly suspend: (callback: () => void | Promise<void>) => Promise<void>;
 };
 
-type Properties = {
-	readonly store: Store<RootState, Message>;
-	readonly show: Show;
+type AppProperties = {
+	readonly store: Store<RootState, UiMessage>;
+	readonly show: ModelSanitizer;
 	readonly glyphs: Glyphs;
 	readonly now: () => number;
-	readonly onControls: (controls: Controls) => void;
+	readonly onControls: (controls: AppControls) => void;
 };
 
 /** The root component. It renders the redacted store state and dispatches all keyboard input. */
-export const App = ({store, show, glyphs, now, onControls}: Properties): ReactElement => {
-	const frames = useMemo(() => createFrames(store.state, show), [store, show]);
-	const {frame, size} = useSyncExternalStore(store.subscribe, frames);
+export const App = ({store, show, glyphs, now, onControls}: AppProperties): ReactElement => {
+	const getFrame = useMemo(() => createFrameSelector(store.state, show), [store, show]);
+	const {frame, size} = useSyncExternalStore(store.subscribe, getFrame);
 	const {exit, suspendTerminal} = useApp();
 
 	useEffect(() => {

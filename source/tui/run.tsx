@@ -4,27 +4,27 @@ import {render} from 'ink';
 import pLimit from 'p-limit';
 import type {ExitCode} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import {App, type Controls} from './app.tsx';
-import type {InitialRelease, Message} from './root/message.ts';
-import {initialRoot, type RootState} from './root/state.ts';
-import {update} from './root/update.ts';
-import {createPerform} from './runtime/perform.ts';
-import {createRunner, type UseTable} from './runtime/runner.ts';
+import {App, type AppControls} from './app.tsx';
+import type {InitialRelease, UiMessage} from './root/message.ts';
+import {createRootState, type RootState} from './root/state.ts';
+import {updateRoot} from './root/update.ts';
+import {createCommandHandler} from './runtime/perform.ts';
+import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, type Store} from './runtime/store.ts';
-import {clipboardSequence, type TerminalPort} from './runtime/terminal.ts';
-import {tick} from './runtime/ticker.ts';
-import {createShow} from './show.ts';
-import type {Size} from './state/size.ts';
+import {buildClipboardSequence, type TerminalControls} from './runtime/terminal.ts';
+import {runTicker} from './runtime/ticker.ts';
+import {createModelSanitizer} from './show.ts';
+import type {TerminalSize} from './state/size.ts';
 import type {Terminal} from './terminal.ts';
-import {drawsUnicode, glyphsFor} from './theme/glyphs.ts';
+import {supportsUnicode, getGlyphs} from './theme/glyphs.ts';
 
-const sizeOf = ({stdout}: Terminal): Size => ({columns: stdout.columns > 0 ? stdout.columns : 80, rows: stdout.rows > 0 ? stdout.rows : 24});
+const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({columns: stdout.columns > 0 ? stdout.columns : 80, rows: stdout.rows > 0 ? stdout.rows : 24});
 
 /** How long displayed ages keep updating every second after new data arrives. */
-const stirring = 65_000;
+const idleAfterMs = 65_000;
 
 /** Suspends the process group, as the terminal driver does on ctrl-z. Execution resumes here after `fg`. */
-const stopJob = (): void => {
+const suspendProcessGroup = (): void => {
 	process.kill(0, 'SIGTSTP');
 };
 
@@ -32,20 +32,20 @@ const stopJob = (): void => {
  * Runs the terminal UI until the user quits.
  * Internal errors are thrown after leaving the alternate screen, so that they stay visible when the caller prints them.
  */
-export const run = async (session: Session, terminal: Terminal, useCases: UseTable, release: InitialRelease | null = null): Promise<ExitCode> => {
+export const runTui = async (session: Session, terminal: Terminal, useCases: EffectHandlers, release: InitialRelease | null = null): Promise<ExitCode> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
-	const ending = new AbortController();
-	const show = createShow(session.redactor);
-	let controls: Controls | null = null;
-	let lastNews = clock.now();
+	const shutdown = new AbortController();
+	const show = createModelSanitizer(session.redactor);
+	let controls: AppControls | null = null;
+	let lastUpdateMs = clock.now();
 
 	// Ink cannot be suspended twice, so logins and ctrl-z take turns.
 	const suspensions = pLimit(1);
 
 	const lendTerminal = async <T,>(work: () => Promise<T>): Promise<T> => suspensions(async () => {
 		let result: Promise<T> | undefined;
-		process.off('SIGTSTP', onStop);
+		process.off('SIGTSTP', onSuspendSignal);
 		try {
 			await controls?.suspend(async () => {
 				// Ink only removes its listener. Until stdin is paused, Node would swallow a typed password.
@@ -58,7 +58,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 			});
 			return await (result ?? work());
 		} finally {
-			process.on('SIGTSTP', onStop);
+			process.on('SIGTSTP', onSuspendSignal);
 		}
 	});
 
@@ -74,18 +74,18 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 					resolve();
 				});
 			});
-			stopJob();
+			suspendProcessGroup();
 			await continued;
 		});
 	};
 
-	const onStop = (): void => {
+	const onSuspendSignal = (): void => {
 		void suspend();
 	};
 
-	const port: TerminalPort = {
+	const port: TerminalControls = {
 		copy(text) {
-			stdout.write(clipboardSequence(session.redactor.text(text), environment));
+			stdout.write(buildClipboardSequence(session.redactor.text(text), environment));
 		},
 		redraw() {
 			if (suspensions.activeCount > 0) {
@@ -94,7 +94,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 
 			stdout.write('\u{1B}[2J\u{1B}[H');
 			instance.clear();
-			instance.rerender(element());
+			instance.rerender(renderApp());
 		},
 		suspend() {
 			void suspend();
@@ -104,35 +104,35 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 		},
 	};
 
-	const runner = createRunner(useCases, (owner, event) => {
+	const runner = createEffectRunner(useCases, (owner, event) => {
 		// Newly learned secrets may occur in text that is already cached.
 		show.forget();
-		lastNews = clock.now();
+		lastUpdateMs = clock.now();
 		store.dispatch({
 			kind: 'effect', owner, event, now: clock.now(),
 		});
 	});
 
-	const store: Store<RootState, Message> = createStore({
-		initial: initialRoot({
-			world: session.world, place: session.place, readOnly: session.readOnly, staleAfter: session.staleAfter, notes: session.config.runbook,
-		}, sizeOf(terminal), clock.now()),
-		update,
-		perform: createPerform(runner, port),
+	const store: Store<RootState, UiMessage> = createStore({
+		initial: createRootState({
+			backend: session.backend, location: session.location, readOnly: session.readOnly, staleAfter: session.staleAfter, notes: session.config.runbook,
+		}, getTerminalSize(terminal), clock.now()),
+		update: updateRoot,
+		perform: createCommandHandler(runner, port),
 	});
 
-	const element = () => <App
+	const renderApp = () => <App
 		store={store}
 		show={show}
-		glyphs={glyphsFor(drawsUnicode(environment))}
+		glyphs={getGlyphs(supportsUnicode(environment))}
 		now={clock.now}
-		onControls={given => {
-			controls = given;
+		onControls={appControls => {
+			controls = appControls;
 		}}
 	/>;
 
 	const onResize = (): void => {
-		store.dispatch({kind: 'resized', size: sizeOf(terminal), now: clock.now()});
+		store.dispatch({kind: 'resized', size: getTerminalSize(terminal), now: clock.now()});
 		// Ink draws one more frame at the old size. A smaller terminal wraps and scrolls it, so a full redraw is
 		// needed.
 		port.redraw();
@@ -145,7 +145,7 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 		stdout.write('\r');
 	}
 
-	const instance = render(element(), {
+	const instance = render(renderApp(), {
 		stdout,
 		stdin,
 		alternateScreen: true,
@@ -159,9 +159,9 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 	const sharing = session.terminal ?? {borrow: null};
 	sharing.borrow = lendTerminal;
 	stdout.on('resize', onResize);
-	process.on('SIGTSTP', onStop);
+	process.on('SIGTSTP', onSuspendSignal);
 	store.dispatch({kind: 'started', now: clock.now(), release});
-	void tick(clock, ending.signal, () => store.state().running.length === 0 && clock.now() - lastNews > stirring, now => {
+	void runTicker(clock, shutdown.signal, () => store.state().running.length === 0 && clock.now() - lastUpdateMs > idleAfterMs, now => {
 		store.dispatch({kind: 'passed', now});
 	});
 
@@ -169,10 +169,10 @@ export const run = async (session: Session, terminal: Terminal, useCases: UseTab
 		await instance.waitUntilExit();
 		return 0;
 	} finally {
-		ending.abort();
+		shutdown.abort();
 		sharing.borrow = null;
 		stdout.off('resize', onResize);
-		process.off('SIGTSTP', onStop);
+		process.off('SIGTSTP', onSuspendSignal);
 		runner.stop(null, null, false);
 		if (stdin.isTTY) {
 			stdin.setRawMode(false);

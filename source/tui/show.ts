@@ -1,58 +1,58 @@
 import type {Redactor} from '../core/redact/redactor.ts';
-import {stripControl} from '../core/text/sanitise.ts';
-import type {Shown} from '../core/text/shown.ts';
-import {roleKeys, type ShownModel} from './components/shown-model.ts';
+import {stripControlCharacters} from '../core/text/sanitise.ts';
+import type {SafeText} from '../core/text/shown.ts';
+import {modelEnumKeys, type SafeModel} from './components/shown-model.ts';
 
-export type Show = {
-	readonly model: <T>(model: T) => ShownModel<T>;
+export type ModelSanitizer = {
+	readonly model: <T>(model: T) => SafeModel<T>;
 	/** Clears the cache. Call it when the redactor learns a new secret, which cached text may contain. */
 	readonly forget: () => void;
 };
 
 /** One screen has a few hundred strings. */
-const limit = 5000;
+const maxCachedStrings = 5000;
 
 /**
  * All UI text passes through this sanitizer. It redacts each string in full, before a view can truncate it, and
  * replaces newlines with a visible marker.
  */
-export const createShow = (redactor: Redactor): Show => {
-	const shown = new Map<string, Shown>();
+export const createModelSanitizer = (redactor: Redactor): ModelSanitizer => {
+	const cache = new Map<string, SafeText>();
 
-	const text = (raw: string): Shown => {
-		const before = shown.get(raw);
-		if (before !== undefined) {
-			return before;
+	const sanitizeText = (raw: string): SafeText => {
+		const cached = cache.get(raw);
+		if (cached !== undefined) {
+			return cached;
 		}
 
 		const redacted = redactor.text(raw);
-		const after = redacted.includes('\n') ? stripControl(redacted, 'mark') as Shown : redacted;
-		if (shown.size >= limit) {
-			shown.clear();
+		const sanitized = redacted.includes('\n') ? stripControlCharacters(redacted, 'mark') as SafeText : redacted;
+		if (cache.size >= maxCachedStrings) {
+			cache.clear();
 		}
 
-		shown.set(raw, after);
-		return after;
+		cache.set(raw, sanitized);
+		return sanitized;
 	};
 
-	const walk = (value: unknown): unknown => {
+	const sanitizeValue = (value: unknown): unknown => {
 		if (typeof value === 'string') {
-			return text(value);
+			return sanitizeText(value);
 		}
 
 		if (Array.isArray(value)) {
-			return value.map(item => walk(item));
+			return value.map(item => sanitizeValue(item));
 		}
 
 		return typeof value === 'object' && value !== null
-			? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, roleKeys.has(key) ? item : walk(item)]))
+			? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, modelEnumKeys.has(key) ? item : sanitizeValue(item)]))
 			: value;
 	};
 
 	return {
-		model: <T>(model: T) => walk(model) as ShownModel<T>,
+		model: <T>(model: T) => sanitizeValue(model) as SafeModel<T>,
 		forget() {
-			shown.clear();
+			cache.clear();
 		},
 	};
 };

@@ -2,17 +2,17 @@ import process from 'node:process';
 import type {ExitCode} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
 import type {InitialRelease} from './root/message.ts';
-import type {UseTable} from './runtime/runner.ts';
+import type {EffectHandlers} from './runtime/runner.ts';
 import {startWorker} from './runtime/worker-thread.ts';
 import type {Terminal} from './terminal.ts';
-import {refusesColour} from './theme/glyphs.ts';
+import {isColorDisabled} from './theme/glyphs.ts';
 
 /** One folder up from this module, both in the source tree and in the bundle. */
-const workerEntry = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);
+const workerEntryUrl = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);
 
 /** Tests that supply a terminal also control the clock, which a worker thread could not follow. */
-const inProcess = async (session: Session): Promise<UseTable> => {
-	const {usesOf} = await import('./runtime/uses.ts');
+const loadInProcessUseCases = async (session: Session): Promise<EffectHandlers> => {
+	const {createEffectHandlers: usesOf} = await import('./runtime/uses.ts');
 	return usesOf(session);
 };
 
@@ -21,14 +21,14 @@ const inProcess = async (session: Session): Promise<UseTable> => {
  * The color library reads the environment once at import and ignores NO_COLOR, so FORCE_COLOR is set before any
  * rendering code is imported.
  */
-export const start = async (session: Session, {environment, release}: {readonly release?: InitialRelease | null | undefined; readonly environment: Readonly<Record<string, string | undefined>>}, terminal?: Terminal): Promise<ExitCode> => {
-	if (refusesColour(environment)) {
+export const startTui = async (session: Session, {environment, release}: {readonly release?: InitialRelease | null | undefined; readonly environment: Readonly<Record<string, string | undefined>>}, terminal?: Terminal): Promise<ExitCode> => {
+	if (isColorDisabled(environment)) {
 		process.env['FORCE_COLOR'] = '0';
 	}
 
 	// Started first, so that the worker loads while Ink does.
-	const useCases = terminal === undefined ? startWorker(session, workerEntry) : await inProcess(session);
-	const {run} = await import('./run.tsx');
+	const useCases = terminal === undefined ? startWorker(session, workerEntryUrl) : await loadInProcessUseCases(session);
+	const {runTui: run} = await import('./run.tsx');
 	return run(session, terminal ?? {
 		stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120,
 	}, useCases, release);

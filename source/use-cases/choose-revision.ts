@@ -3,8 +3,8 @@ import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Release} from '../core/record/types.ts';
 
 /** Selects the requested revision, or Helm's latest if null. The `not-found` error lists the available revisions. */
-export const choose = ({revisions, believed, release}: History, wanted: number | null): Result<Revision> => {
-	const number = wanted ?? believed.last;
+export const selectRevisionOrLatest = ({revisions, believed: helmView, release}: History, requested: number | null): Result<Revision> => {
+	const number = requested ?? helmView.last;
 	const matching = number === null ? revisions.slice(0, 1) : revisions.filter(({revision}) => revision === number);
 	// Two records can have the same revision number. Helm reads the one that decodes.
 	const found = matching.find(({record}) => record.decoded?.release) ?? matching[0];
@@ -20,17 +20,17 @@ export const choose = ({revisions, believed, release}: History, wanted: number |
 /**
  * Fails with `forbidden` if access to the release record was denied, and with `record-fault` if it cannot be decoded.
  */
-export const unreadable = ({release}: History, {revision, fault, record}: Revision): ReturnType<typeof fail> => {
-	const which = `${release.name}${revision === null ? '' : ` revision ${revision}`} (${record.object.kind} ${record.object.name})`;
+export const failUnreadableRevision = ({release}: History, {revision, fault: decodeError, record}: Revision): ReturnType<typeof fail> => {
+	const recordLabel = `${release.name}${revision === null ? '' : ` revision ${revision}`} (${record.object.kind} ${record.object.name})`;
 
 	if (record.decoded === null) {
-		return fail('forbidden', `Permission denied reading the release record of ${which}. Only its labels are available.`, 'Ask your cluster administrator for RBAC permission to get it.');
+		return fail('forbidden', `Permission denied reading the release record of ${recordLabel}. Only its labels are available.`, 'Ask your cluster administrator for RBAC permission to get it.');
 	}
 
 	return fail(
 		'record-fault',
-		fault === null ? `Cannot decode the release record of ${which}: the Helm 2 format is not supported.` : `Cannot decode the release record of ${which}: ${fault.message}`,
-		fault === null ? null : fault.hint,
+		decodeError === null ? `Cannot decode the release record of ${recordLabel}: the Helm 2 format is not supported.` : `Cannot decode the release record of ${recordLabel}: ${decodeError.message}`,
+		decodeError === null ? null : decodeError.hint,
 	);
 };
 
@@ -40,12 +40,12 @@ export type ReadableRevision = {readonly revision: Revision; readonly release: R
  * Errors: `not-found` if the revision does not exist, `record-fault` if it cannot be decoded, `forbidden` if access is
  * denied.
  */
-export const chooseReadable = (history: History, wanted: number): Result<ReadableRevision> => {
-	const chosen = choose(history, wanted);
+export const selectReadableRevision = (history: History, requested: number): Result<ReadableRevision> => {
+	const chosen = selectRevisionOrLatest(history, requested);
 	if (!chosen.ok) {
 		return chosen;
 	}
 
 	const release = chosen.value.record.decoded?.release ?? null;
-	return release === null ? unreadable(history, chosen.value) : ok({revision: chosen.value, release});
+	return release === null ? failUnreadableRevision(history, chosen.value) : ok({revision: chosen.value, release});
 };

@@ -1,19 +1,19 @@
-import {compareDocuments, compareTexts} from '../core/diff/compare-documents.ts';
+import {compareDocuments, compareDocumentsAsText} from '../core/diff/compare-documents.ts';
 import {compareValues} from '../core/diff/compare-values.ts';
-import {summarise} from '../core/diff/summary.ts';
-import {changedImages, changedReplicas} from '../core/diff/sums.ts';
+import {summarizeDiff} from '../core/diff/summary.ts';
+import {findImageChanges, findReplicaChanges} from '../core/diff/sums.ts';
 import type {RevisionDiff, ValuesDiff} from '../core/diff/types.ts';
 import {fail, ok} from '../core/problem/problem.ts';
-import {computedValues} from '../core/record/computed-values.ts';
-import {sameValue} from '../core/record/same-value.ts';
+import {computeReleaseValues} from '../core/record/computed-values.ts';
+import {isJsonEqual} from '../core/record/same-value.ts';
 import type {Release} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
-import {chooseSides, type Sides} from './diff/choose-sides.ts';
-import {readSides} from './diff/read-sides.ts';
+import type {AsyncTask} from '../ports/step.ts';
+import {selectDiffRevisions, type DiffRevisions} from './diff/choose-sides.ts';
+import {readDocumentPairs} from './diff/read-sides.ts';
 import type {ReleaseQuery} from './find-release.ts';
 import {loadHistory, type LoadedHistory} from './load-history.ts';
-import {doing, inside} from './progress.ts';
+import {createProgressStep, forwardProgress} from './progress.ts';
 
 type CompareOptions = {
 	/** Null selects the revision that precedes `after`. */
@@ -33,21 +33,21 @@ export type CompareQuery = ReleaseQuery & CompareOptions;
  * resources are compared as text only and `summary.complete` is false.
  * Errors: see `loadHistory` and `selectReadableRevision`.
  */
-export async function * compareRevisions(session: Session, query: CompareQuery, signal: AbortSignal): Steps<RevisionDiff> {
-	const loaded = yield * inside(loadHistory(session, query, signal));
-	return loaded.ok ? yield * diffOfHistory(session, loaded.value, query, signal) : loaded;
+export async function * compareRevisions(session: Session, query: CompareQuery, signal: AbortSignal): AsyncTask<RevisionDiff> {
+	const loaded = yield * forwardProgress(loadHistory(session, query, signal));
+	return loaded.ok ? yield * compareLoadedRevisions(session, loaded.value, query, signal) : loaded;
 }
 
 /** Like `compareRevisions`, for a history that is already loaded. */
-export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHistory, 'history'>, options: CompareOptions, signal: AbortSignal): Steps<RevisionDiff> {
-	const sides = chooseSides(history, options);
+export async function * compareLoadedRevisions(session: Session, {history}: Pick<LoadedHistory, 'history'>, options: CompareOptions, signal: AbortSignal): AsyncTask<RevisionDiff> {
+	const sides = selectDiffRevisions(history, options);
 	if (!sides.ok) {
 		return sides;
 	}
 
-	yield doing('comparing two revisions');
+	yield createProgressStep('comparing two revisions');
 	const {before, after} = sides.value;
-	const pairs = await readSides(session, sides.value, signal);
+	const pairs = await readDocumentPairs(session, sides.value, signal);
 	const deadline = performance.now() + options.limit;
 	let isComplete = true;
 	const hasTime = (): boolean => {
@@ -55,12 +55,12 @@ export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHi
 		return isComplete;
 	};
 
-	const values = compareConfig(sides.value, options.all, hasTime());
+	const values = compareRevisionValues(sides.value, options.all, hasTime());
 	const objects = pairs.map(pair => pair.before?.document.text === pair.after?.document.text || hasTime()
 		? compareDocuments(pair)
-		: compareTexts(pair, 'The text differs, but the field-by-field comparison timed out.'));
-	const images = changedImages(objects);
-	const replicas = changedReplicas(objects);
+		: compareDocumentsAsText(pair, 'The text differs, but the field-by-field comparison timed out.'));
+	const images = findImageChanges(objects);
+	const replicas = findReplicaChanges(objects);
 	return signal.aborted
 		? fail('interrupted', 'Comparing the revisions was interrupted.')
 		: ok({
@@ -72,26 +72,26 @@ export async function * diffOfHistory(session: Session, {history}: Pick<LoadedHi
 			objects,
 			images,
 			replicas,
-			faults: faultsOf(sides.value),
-			summary: summarise(objects, values, isComplete),
+			faults: listComparedRevisionErrors(sides.value),
+			summary: summarizeDiff(objects, values, isComplete),
 		});
 }
 
-const faultsOf = ({before, after}: Sides): RevisionDiff['faults'] => [...new Set([before.revision, after.revision])].flatMap(({revision, fault}) => fault === null
+const listComparedRevisionErrors = ({before, after}: DiffRevisions): RevisionDiff['faults'] => [...new Set([before.revision, after.revision])].flatMap(({revision, fault: decodeError}) => decodeError === null
 	? []
 	: [{
-		revision, code: fault.code, message: fault.message, hint: fault.hint,
+		revision, code: decodeError.code, message: decodeError.message, hint: decodeError.hint,
 	}]);
 
-const compareConfig = ({before, after}: Sides, all: boolean, hasTime: boolean): ValuesDiff => {
-	const valuesOf = (release: Release): Release['config'] => all ? computedValues(release) : release.config;
-	const own = valuesOf(before.release);
-	const other = valuesOf(after.release);
+const compareRevisionValues = ({before, after}: DiffRevisions, all: boolean, hasTime: boolean): ValuesDiff => {
+	const getValues = (release: Release): Release['config'] => all ? computeReleaseValues(release) : release.config;
+	const beforeValues = getValues(before.release);
+	const afterValues = getValues(after.release);
 	return {
 		computed: all,
-		before: own,
-		after: other,
-		changes: hasTime ? [...compareValues(own, other, null)] : [],
-		why: !hasTime && !sameValue(own, other) ? 'The values differ, but the key-by-key comparison timed out.' : null,
+		before: beforeValues,
+		after: afterValues,
+		changes: hasTime ? [...compareValues(beforeValues, afterValues, null)] : [],
+		why: !hasTime && !isJsonEqual(beforeValues, afterValues) ? 'The values differ, but the key-by-key comparison timed out.' : null,
 	};
 };

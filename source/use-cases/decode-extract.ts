@@ -3,10 +3,10 @@ import {Buffer} from 'node:buffer';
 import {mkdir, readdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {printYaml} from '../core/print/yaml.ts';
-import {fileErrorCode, fileErrorWords} from '../core/problem/file-error.ts';
+import {getFileErrorCode, describeFileError} from '../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import {isList, isMapping, type Mapping} from '../core/record/json-kinds.ts';
-import {cutDeep} from '../core/record/nesting.ts';
+import {truncateToDisplayDepth} from '../core/record/nesting.ts';
 import {parseJson} from '../core/record/parse-json.ts';
 import type {JsonValue, Release} from '../core/record/types.ts';
 
@@ -18,7 +18,7 @@ type Extraction = {readonly written: readonly string[]; readonly skipped: readon
 const asMapping = (value: JsonValue = null): Mapping => isMapping(value) ? value : {};
 
 const listChartFiles = (release: Release): readonly ExtractedFile[] => {
-	const {metadata = null, lock = null, schema, templates = null, files = null} = asMapping(asMapping(cutDeep(parseJson(release.json)))['chart']);
+	const {metadata = null, lock = null, schema, templates = null, files = null} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
 	const stored = [templates, files].flatMap(list => isList(list) ? list : []).map(file => asMapping(file));
 	return [
 		...metadata === null ? [] : [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const],
@@ -28,7 +28,7 @@ const listChartFiles = (release: Release): readonly ExtractedFile[] => {
 	];
 };
 
-const listFiles = (release: Release): readonly ExtractedFile[] => [
+const listFilesToExtract = (release: Release): readonly ExtractedFile[] => [
 	['values.yaml', printYaml(release.config)],
 	['manifest.yaml', release.manifest],
 	...release.hooks.length === 0 ? [] : [['hooks.yaml', release.hooks.map(hook => `---\n# Source: ${hook.path}\n${hook.manifest}\n`).join('')] as const],
@@ -37,7 +37,7 @@ const listFiles = (release: Release): readonly ExtractedFile[] => [
 ];
 
 /** Chart file names are untrusted: anyone who can write the Secret controls them. */
-const isSafeName = (name: string): boolean => !/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
+const isSafeFileName = (name: string): boolean => !/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
 
 /** Returns false if the name collides with a file that was already written, or is too long. */
 const writeNewFile = async (target: string, content: string | Uint8Array): Promise<boolean> => {
@@ -46,7 +46,7 @@ const writeNewFile = async (target: string, content: string | Uint8Array): Promi
 		await writeFile(target, content, {flag: 'wx', mode: 0o600});
 		return true;
 	} catch (error) {
-		if (['EEXIST', 'ENOTDIR', 'ENAMETOOLONG'].includes(fileErrorCode(error) ?? '')) {
+		if (['EEXIST', 'ENOTDIR', 'ENAMETOOLONG'].includes(getFileErrorCode(error) ?? '')) {
 			return false;
 		}
 
@@ -55,7 +55,7 @@ const writeNewFile = async (target: string, content: string | Uint8Array): Promi
 };
 
 /** The directory must be new or empty, so that nothing is overwritten and no symbolic link leads out of it. */
-export const extractRelease = async (release: Release, directory: string): Promise<Result<Extraction>> => {
+export const extractReleaseToDirectory = async (release: Release, directory: string): Promise<Result<Extraction>> => {
 	const written: string[] = [];
 	const skipped: string[] = [];
 	try {
@@ -65,12 +65,12 @@ export const extractRelease = async (release: Release, directory: string): Promi
 			return fail('usage', `Cannot extract to ${directory}: it is not empty.`, 'Choose a new or empty directory.');
 		}
 
-		for (const [name, content] of listFiles(release)) {
-			const isWritten = isSafeName(name) && await writeNewFile(path.join(directory, name), content);
+		for (const [name, content] of listFilesToExtract(release)) {
+			const isWritten = isSafeFileName(name) && await writeNewFile(path.join(directory, name), content);
 			(isWritten ? written : skipped).push(name);
 		}
 	} catch (error) {
-		return fail('usage', `Cannot extract to ${directory}: ${fileErrorWords(error)}.`, 'Choose a new or empty directory that you can write to.');
+		return fail('usage', `Cannot extract to ${directory}: ${describeFileError(error)}.`, 'Choose a new or empty directory that you can write to.');
 	}
 
 	return ok({written, skipped});

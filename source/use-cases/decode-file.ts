@@ -1,11 +1,11 @@
-import {describeText, type DescriptionKind} from '../core/ledger/description.ts';
+import {parseDescription, type DescriptionKind} from '../core/ledger/description.ts';
 import {fail, ok} from '../core/problem/problem.ts';
 import {decodeInput, type DecodedInput} from '../core/record/decode-input.ts';
 import {decodeRecord} from '../core/record/decode-record.ts';
 import {maxInputBytes} from '../core/record/parse-input.ts';
 import type {Release} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
+import type {AsyncTask} from '../ports/step.ts';
 import {findRelease, type ReleaseQuery} from './find-release.ts';
 
 /** The session services that work without a cluster or a `--from` directory. */
@@ -15,17 +15,17 @@ export type LocalSession = Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes
 export type DecodedFile = DecodedInput;
 
 /** Half the runtime's maximum string length, which is far more than a dump of all release records in a cluster. */
-export const inputLimit = maxInputBytes;
+export const maxDecodeInputBytes = maxInputBytes;
 
 /**
  * Decodes every release record in a file (`-` for standard input), starting from any encoding layer. An input without
  * records is not an error; the caller reports it.
  * Errors: `usage` for a directory or an oversized file, `not-found`, `input-unreadable`.
  */
-export async function * decodeFile(session: LocalSession, input: {readonly path: string}, signal: AbortSignal): Steps<DecodedFile> {
+export async function * decodeFile(session: LocalSession, input: {readonly path: string}, signal: AbortSignal): AsyncTask<DecodedFile> {
 	const name = input.path === '-' ? 'standard input' : input.path;
 	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
-	const read = await session.files.readInput(input.path, inputLimit, signal);
+	const read = await session.files.readInput(input.path, maxDecodeInputBytes, signal);
 
 	if (!read.ok) {
 		return read;
@@ -35,7 +35,7 @@ export async function * decodeFile(session: LocalSession, input: {readonly path:
 	const decoded = decodeInput(read.value, {maxBytes: session.maxDecodedBytes}, name);
 
 	for (const {release} of decoded.records) {
-		if (release !== null && (decoded.records.length === 1 || holdsFreeText(release))) {
+		if (release !== null && (decoded.records.length === 1 || hasFreeTextDescription(release))) {
 			session.redactor.learnRelease(release);
 		}
 	}
@@ -44,7 +44,7 @@ export async function * decodeFile(session: LocalSession, input: {readonly path:
 }
 
 /** Decodes one Secret or ConfigMap by name, from the cluster or from `--from`. */
-export async function * decodeStored(session: Session, query: ReleaseQuery & {readonly objectName: string}, signal: AbortSignal): Steps<DecodedFile> {
+export async function * decodeRecordByName(session: Session, query: ReleaseQuery & {readonly objectName: string}, signal: AbortSignal): AsyncTask<DecodedFile> {
 	const found = yield * findRelease(session, query, signal);
 	if (!found.ok) {
 		return found;
@@ -72,7 +72,7 @@ export async function * decodeStored(session: Session, query: ReleaseQuery & {re
 }
 
 /** Helm's standard descriptions, which never contain user data. */
-const fixedTexts: ReadonlySet<DescriptionKind> = new Set([
+const standardDescriptionKinds: ReadonlySet<DescriptionKind> = new Set([
 	'none',
 	'install-underway',
 	'install-complete',
@@ -89,4 +89,4 @@ const fixedTexts: ReadonlySet<DescriptionKind> = new Set([
  * With several records, the description is the only free text that `decode` prints. Registering secrets with the
  * redactor costs as much as decoding, so it is skipped for standard descriptions.
  */
-const holdsFreeText = ({description}: Release): boolean => !fixedTexts.has(describeText(description).kind);
+const hasFreeTextDescription = ({description}: Release): boolean => !standardDescriptionKinds.has(parseDescription(description).kind);

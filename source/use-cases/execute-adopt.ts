@@ -1,30 +1,30 @@
-import type {AdoptChoice} from '../core/plan/adopt/types.ts';
-import {acknowledgedCodes} from '../core/plan/reasons.ts';
+import type {AdoptOptions} from '../core/plan/adopt/types.ts';
+import {getAcknowledgedCodes} from '../core/plan/reasons.ts';
 import type {Plan} from '../core/plan/types.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
+import type {AsyncTask} from '../ports/step.ts';
 import type {AdoptSources} from './adopt/read-sources.ts';
 import {executeWrites} from './execute-writes.ts';
-import {rehearseAdopt} from './rehearse-adopt.ts';
-import {plannedChanges} from './writes/write-source.ts';
+import {planAdopt} from './rehearse-adopt.ts';
+import {createPatchWriteSource} from './writes/write-source.ts';
 
 /** A confirmed adoption plan and the inputs needed to rebuild it. */
-type AdoptExecution = AdoptChoice & {readonly plan: Plan; readonly sources: AdoptSources};
+type AdoptExecution = AdoptOptions & {readonly plan: Plan; readonly sources: AdoptSources};
 
-export async function * executeAdopt(session: Session, {plan, sources, direction, keep}: AdoptExecution, signal: AbortSignal): Steps<WriteOutcome> {
+export async function * executeAdopt(session: Session, {plan, sources, direction, keep}: AdoptExecution, signal: AbortSignal): AsyncTask<WriteOutcome> {
 	const {release: {namespace, name}} = plan;
-	const acknowledge = acknowledgedCodes(plan);
+	const acknowledge = getAcknowledgedCodes(plan);
 	return yield * executeWrites(session, {
 		plan,
-		again: again => rehearseAdopt(session, {
+		replan: replanSignal => planAdopt(session, {
 			namespace,
 			name,
 			direction,
 			keep,
 			sources,
 			acknowledge,
-		}, again),
-		source: plannedChanges(session.maxDecodedBytes),
+		}, replanSignal),
+		source: createPatchWriteSource(session.maxDecodedBytes),
 	}, signal);
 }

@@ -1,21 +1,21 @@
-import {groupProblem} from '../core/group/ending.ts';
-import {leftIn} from '../core/group/group-plan.ts';
-import {blockOf, endsGroup, groupBefore, journalEnd, memberAtEnd, withMember} from '../core/group/outcome.ts';
-import {journalWords} from '../core/group/past-run.ts';
+import {getGroupError} from '../core/group/ending.ts';
+import {getRemainingMembers} from '../core/group/group-plan.ts';
+import {findMemberBlockReason, shouldAbortGroup, createInitialGroupOutcome, getMemberJournalResult, buildFinalMemberOutcome, updateMemberOutcome} from '../core/group/outcome.ts';
+import {formatMemberJournalReason} from '../core/group/past-run.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../core/group/types.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import type {Step, Steps} from '../ports/step.ts';
-import {verify} from './acting/verify.ts';
+import type {TaskUpdate, AsyncTask} from '../ports/step.ts';
+import {verifyPlanIsCurrent} from './acting/verify.ts';
 import {executeMember} from './group/execute-member.ts';
-import {journalMember} from './group/journal-member.ts';
-import {askPerson} from './person.ts';
-import {doing} from './progress.ts';
+import {writeMemberJournalEntry} from './group/journal-member.ts';
+import {loadUsername} from './person.ts';
+import {createProgressStep} from './progress.ts';
 
 type GroupExecution = {readonly plan: GroupPlan};
 
 /** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
-const holdAll = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
+const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
 	if (plan.unavailable !== null) {
 		return fail('read-only', plan.unavailable.message, 'Run again without --read-only and --from to apply the plan.');
 	}
@@ -24,10 +24,10 @@ const holdAll = async (session: Session, plan: GroupPlan, signal: AbortSignal): 
 		return fail('plan-stopped', 'Preflight checks failed. Nothing was run.');
 	}
 
-	for (const member of leftIn(plan)) {
-		const held = await verify(session, member.plan!, signal);
-		if (!held.ok) {
-			return {ok: false, problem: {...held.problem, message: `${member.release}: ${held.problem.message}`}};
+	for (const member of getRemainingMembers(plan)) {
+		const verified = await verifyPlanIsCurrent(session, member.plan!, signal);
+		if (!verified.ok) {
+			return {ok: false, problem: {...verified.problem, message: `${member.release}: ${verified.problem.message}`}};
 		}
 	}
 
@@ -35,12 +35,12 @@ const holdAll = async (session: Session, plan: GroupPlan, signal: AbortSignal): 
 };
 
 /** Records the group's members in the journal before any of them runs. */
-const begin = async (session: Session, plan: GroupPlan): Promise<Result<null>> => {
-	await askPerson(session);
+const journalGroupStart = async (session: Session, plan: GroupPlan): Promise<Result<null>> => {
+	await loadUsername(session);
 	for (const member of plan.members) {
 		const {release, skip} = member;
-		const words = journalWords(member, plan);
-		const written = await journalMember(session, plan, {release, result: skip === null ? 'started' : 'skipped', reason: words});
+		const reason = formatMemberJournalReason(member, plan);
+		const written = await writeMemberJournalEntry(session, plan, {release, result: skip === null ? 'started' : 'skipped', reason});
 		if (!written.ok) {
 			return written;
 		}
@@ -49,31 +49,31 @@ const begin = async (session: Session, plan: GroupPlan): Promise<Result<null>> =
 	return ok(null);
 };
 
-type Run = AsyncGenerator<Step<GroupOutcome>, GroupOutcome, void>;
+type GroupRunSteps = AsyncGenerator<TaskUpdate<GroupOutcome>, GroupOutcome, void>;
 
 /**
  * Runs one release of the group, unless a release that must precede it did not succeed.
  * @yields Progress and the group's partial outcome.
  */
-async function * runMember(session: Session, before: GroupOutcome, member: GroupMember, stop: AbortSignal): Run {
+async function * runGroupMember(session: Session, before: GroupOutcome, member: GroupMember, stopSignal: AbortSignal): GroupRunSteps {
 	const {release} = member;
-	const blocked = blockOf(member, before);
+	const blocked = findMemberBlockReason(member, before);
 	if (blocked !== null) {
-		return withMember(before, release, {state: 'blocked', why: blocked});
+		return updateMemberOutcome(before, release, {state: 'blocked', why: blocked});
 	}
 
-	let outcome = withMember(before, release, {state: 'running'});
+	let outcome = updateMemberOutcome(before, release, {state: 'running'});
 	yield {kind: 'partial', value: outcome};
-	const steps = executeMember(session, before.plan.action, member, stop);
+	const steps = executeMember(session, before.plan.action, member, stopSignal);
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
 			const {result, last} = step.value;
-			return withMember(outcome, release, memberAtEnd(result.ok ? null : result.problem, last));
+			return updateMemberOutcome(outcome, release, buildFinalMemberOutcome(result.ok ? null : result.problem, last));
 		}
 
 		if (step.value.kind === 'partial') {
-			outcome = {...withMember(outcome, release, {outcome: step.value.value}), stopping: stop.aborted};
+			outcome = {...updateMemberOutcome(outcome, release, {outcome: step.value.value}), stopping: stopSignal.aborted};
 			yield {kind: 'partial', value: outcome};
 		} else {
 			yield {...step.value, what: `${release}: ${step.value.what}`};
@@ -89,30 +89,30 @@ async function * runMember(session: Session, before: GroupOutcome, member: Group
  * or the error that prevented a release from running.
  * @yields Progress and partial outcomes. The last one before an error has the state of every release.
  */
-export async function * executeGroup(session: Session, {plan}: GroupExecution, signal: AbortSignal): Steps<GroupOutcome> {
-	yield doing('checking for changes since planning');
-	const held = await holdAll(session, plan, signal);
-	const begun = held.ok ? await begin(session, plan) : held;
-	if (!begun.ok) {
-		return begun;
+export async function * executeGroup(session: Session, {plan}: GroupExecution, signal: AbortSignal): AsyncTask<GroupOutcome> {
+	yield createProgressStep('checking for changes since planning');
+	const verified = await verifyGroupPlan(session, plan, signal);
+	const started = verified.ok ? await journalGroupStart(session, plan) : verified;
+	if (!started.ok) {
+		return started;
 	}
 
-	let outcome = groupBefore(plan);
-	let isOver = false;
-	for (const member of leftIn(plan)) {
+	let outcome = createInitialGroupOutcome(plan);
+	let hasFatalError = false;
+	for (const member of getRemainingMembers(plan)) {
 		const {release} = member;
-		outcome = isOver || signal.aborted
-			? withMember(outcome, release, {state: 'not-run', why: isOver ? 'an earlier release could not be run' : 'the group was interrupted before this release'})
-			: yield * runMember(session, outcome, member, signal);
+		outcome = hasFatalError || signal.aborted
+			? updateMemberOutcome(outcome, release, {state: 'not-run', why: hasFatalError ? 'an earlier release could not be run' : 'the group was interrupted before this release'})
+			: yield * runGroupMember(session, outcome, member, signal);
 		outcome = {...outcome, stopping: signal.aborted};
-		const ended = outcome.members.find(one => one.release === release)!;
-		isOver ||= ended.problem !== null && endsGroup(ended.problem) && ended.problem.code !== 'interrupted';
-		await journalMember(session, plan, {release, result: journalEnd(ended), reason: ended.why === null ? null : session.redactor.text(ended.why.split('\n', 1)[0]!)});
+		const memberOutcome = outcome.members.find(candidate => candidate.release === release)!;
+		hasFatalError ||= memberOutcome.problem !== null && shouldAbortGroup(memberOutcome.problem) && memberOutcome.problem.code !== 'interrupted';
+		await writeMemberJournalEntry(session, plan, {release, result: getMemberJournalResult(memberOutcome), reason: memberOutcome.why === null ? null : session.redactor.text(memberOutcome.why.split('\n', 1)[0]!)});
 		yield {kind: 'partial', value: outcome};
 	}
 
 	const done: GroupOutcome = {...outcome, phase: 'done'};
 	yield {kind: 'partial', value: done};
-	const problem = groupProblem(done);
-	return problem === null ? ok(done) : {ok: false, problem};
+	const error = getGroupError(done);
+	return error === null ? ok(done) : {ok: false, problem: error};
 }

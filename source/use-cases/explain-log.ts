@@ -1,47 +1,47 @@
-import {explainSteps, type ExplainedLog} from '../core/explain/explain-log.ts';
-import {secretsOfErrors} from '../core/explain/log-secrets.ts';
-import {fail, ok, type Problem, type Result} from '../core/problem/problem.ts';
+import {explainLogIncrementally, type ExplainedLog} from '../core/explain/explain-log.ts';
+import {findSecretsInErrors} from '../core/explain/log-secrets.ts';
+import {fail, ok, type AppError, type Result} from '../core/problem/problem.ts';
 import {hasGzipMagic} from '../core/record/gzip-header.ts';
-import {textOfInput} from '../core/record/input-text.ts';
-import type {Steps} from '../ports/step.ts';
+import {decodeTextFile} from '../core/record/input-text.ts';
+import type {AsyncTask} from '../ports/step.ts';
 import type {LocalSession} from './decode-file.ts';
 
 /** Large enough for a full night of CI runner output. */
-export const logLimit = 64 * 1024 * 1024;
+export const maxExplainLogBytes = 64 * 1024 * 1024;
 
 /** How long to parse before yielding to the event loop. */
-const slice = 8;
+const logParseSliceMs = 8;
 
-const part = 256 * 1024;
+const secretScanChunkLength = 256 * 1024;
 
-const cutIt = (call: string): string => `Pass only the end of the log: \`tail -n 100000 FILE | helm-triage ${call}\`.`;
+const formatOversizedLogHint = (command: string): string => `Pass only the end of the log: \`tail -n 100000 FILE | helm-triage ${command}\`.`;
 
 /** `path` is a log file or `-`. `call` is the subcommand that error hints suggest for reading standard input. */
 type LogInput = {readonly path: string; readonly call?: string};
 
-const plain = 'explain -';
+const defaultExplainCommand = 'explain -';
 
-const hintOf = ({code, message}: Problem, call: string): string | null => {
+const getLogReadHint = ({code, message}: AppError, command: string): string | null => {
 	if (code === 'not-found') {
 		return 'Check the path; a dash (-) reads standard input.';
 	}
 
-	return code === 'usage' ? 'Specify one file, or a dash (-) for standard input.' : (message.includes('larger than') ? cutIt(call) : null);
+	return code === 'usage' ? 'Specify one file, or a dash (-) for standard input.' : (message.includes('larger than') ? formatOversizedLogHint(command) : null);
 };
 
-const asLogProblem = (problem: Problem, call: string): Problem => ({...problem, hint: hintOf(problem, call)});
+const withLogReadHint = (error: AppError, command: string): AppError => ({...error, hint: getLogReadHint(error, command)});
 
-const textOf = (bytes: Uint8Array, name: string, {path, call = plain}: LogInput): Result<string> => {
-	const text = textOfInput(bytes);
+const decodeLogText = (bytes: Uint8Array, name: string, {path, call: command = defaultExplainCommand}: LogInput): Result<string> => {
+	const text = decodeTextFile(bytes);
 	if (text !== null) {
 		return ok(text);
 	}
 
-	const isPacked = hasGzipMagic(bytes);
-	return fail('input-unreadable', `${name} is ${isPacked ? 'compressed' : 'binary'}, not a log.`, isPacked ? `Decompress it first: \`gunzip -c ${path === '-' ? 'FILE' : path} | helm-triage ${call}\`.` : 'Provide the text output of Helm, a CI runner, Terraform, Argo CD or Flux.');
+	const isCompressed = hasGzipMagic(bytes);
+	return fail('input-unreadable', `${name} is ${isCompressed ? 'compressed' : 'binary'}, not a log.`, isCompressed ? `Decompress it first: \`gunzip -c ${path === '-' ? 'FILE' : path} | helm-triage ${command}\`.` : 'Provide the text output of Helm, a CI runner, Terraform, Argo CD or Flux.');
 };
 
-const breathe = async (): Promise<void> => new Promise(resolve => {
+const yieldToEventLoop = async (): Promise<void> => new Promise(resolve => {
 	setImmediate(resolve);
 });
 
@@ -50,16 +50,16 @@ const breathe = async (): Promise<void> => new Promise(resolve => {
  * identifies as secret.
  * @yields The number of characters scanned.
  */
-async function * learnSecrets({redactor}: LocalSession, text: string, signal: AbortSignal): AsyncGenerator<number, void, void> {
-	for (let at = 0; at < text.length && !signal.aborted; at += part) {
-		const log = text.slice(at, at + part);
+async function * registerLogSecrets({redactor}: LocalSession, text: string, signal: AbortSignal): AsyncGenerator<number, void, void> {
+	for (let offset = 0; offset < text.length && !signal.aborted; offset += secretScanChunkLength) {
+		const log = text.slice(offset, offset + secretScanChunkLength);
 		redactor.learnJson({log});
-		for (const secret of secretsOfErrors(log)) {
+		for (const secret of findSecretsInErrors(log)) {
 			redactor.learn(secret);
 		}
 
-		await breathe();
-		yield at;
+		await yieldToEventLoop();
+		yield offset;
 	}
 }
 
@@ -68,41 +68,41 @@ async function * learnSecrets({redactor}: LocalSession, text: string, signal: Ab
  * Errors: `not-found`, `usage` for a directory, `interrupted`, and `input-unreadable` for a binary, compressed,
  * oversized or inaccessible file.
  */
-export async function * explainLogFile(session: LocalSession, input: LogInput, signal: AbortSignal): Steps<ExplainedLog> {
-	const {path, call = plain} = input;
+export async function * explainLogFile(session: LocalSession, input: LogInput, signal: AbortSignal): AsyncTask<ExplainedLog> {
+	const {path, call: command = defaultExplainCommand} = input;
 	const name = path === '-' ? 'standard input' : path;
 	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
-	const read = await session.files.readInput(path, logLimit, signal);
+	const read = await session.files.readInput(path, maxExplainLogBytes, signal);
 	if (!read.ok) {
-		return {ok: false, problem: asLogProblem(read.problem, call)};
+		return {ok: false, problem: withLogReadHint(read.problem, command)};
 	}
 
-	const text = textOf(read.value, path === '-' ? 'Standard input' : path, input);
+	const text = decodeLogText(read.value, path === '-' ? 'Standard input' : path, input);
 	if (!text.ok) {
 		return text;
 	}
 
-	const steps = explainSteps(text.value);
-	for (let began = performance.now(); ;) {
+	const steps = explainLogIncrementally(text.value);
+	for (let sliceStart = performance.now(); ;) {
 		const step = steps.next();
 		if (step.done === true) {
-			for await (const at of learnSecrets(session, step.value.findings.length === 0 ? '' : text.value, signal)) {
-				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: at, total: text.value.length};
+			for await (const offset of registerLogSecrets(session, step.value.findings.length === 0 ? '' : text.value, signal)) {
+				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: offset, total: text.value.length};
 			}
 
 			return signal.aborted ? fail('interrupted', `Interrupted while analyzing ${name}.`) : ok(step.value);
 		}
 
-		if (performance.now() - began < slice) {
+		if (performance.now() - sliceStart < logParseSliceMs) {
 			continue;
 		}
 
 		yield {kind: 'progress', what: `analyzing line ${step.value} of ${name}`, done: 0, total: null};
-		await breathe();
+		await yieldToEventLoop();
 		if (signal.aborted) {
 			return fail('interrupted', `Interrupted while analyzing ${name}.`);
 		}
 
-		began = performance.now();
+		sliceStart = performance.now();
 	}
 }

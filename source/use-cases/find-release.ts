@@ -1,13 +1,13 @@
-import {belongsTo} from '../core/ledger/belongs-to.ts';
-import {releaseNameOf} from '../core/ledger/identity.ts';
-import {joinAnd} from '../core/ledger/words.ts';
+import {belongsToRelease} from '../core/ledger/belongs-to.ts';
+import {getRecordReleaseName} from '../core/ledger/identity.ts';
+import {joinWithAnd} from '../core/ledger/words.ts';
 import type {StoredObject} from '../core/object/stored-object.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
-import {suggest} from '../core/text/suggest.ts';
-import type {LedgerListing} from '../ports/ledger-store.ts';
+import {suggestClosestMatch} from '../core/text/suggest.ts';
+import type {ReleaseRecordListing} from '../ports/ledger-store.ts';
 import type {Session} from '../ports/session.ts';
-import type {Step} from '../ports/step.ts';
-import {inside} from './progress.ts';
+import type {TaskUpdate} from '../ports/step.ts';
+import {forwardProgress} from './progress.ts';
 
 /** A release as the user specified it. A null namespace means the current namespace. */
 export type ReleaseQuery = {
@@ -20,44 +20,44 @@ export type FoundRelease = {
 	/** Null if namespaces were stripped from a dump. Only the decoded payload has the namespace then. */
 	readonly namespace: string | null;
 	readonly objects: readonly StoredObject[];
-	readonly listing: LedgerListing;
+	readonly listing: ReleaseRecordListing;
 };
 
-type Looking = Pick<Session, 'store' | 'place' | 'world' | 'driver'>;
+type ReleaseLookupSession = Pick<Session, 'store' | 'location' | 'backend' | 'driver'>;
 
-async function * lookIn({store}: Looking, namespace: string | null, name: string, signal: AbortSignal): AsyncGenerator<Step<never>, Result<LedgerListing>, void> {
-	const listed = yield * inside(store.list({namespace, name}, signal));
-	return listed.ok ? ok({...listed.value, objects: listed.value.objects.filter(object => belongsTo(object, name))}) : listed;
+async function * listRecordsByReleaseName({store}: ReleaseLookupSession, namespace: string | null, name: string, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<ReleaseRecordListing>, void> {
+	const listed = yield * forwardProgress(store.list({namespace, name}, signal));
+	return listed.ok ? ok({...listed.value, objects: listed.value.objects.filter(object => belongsToRelease(object, name))}) : listed;
 }
 
 /**
  * A dump can contain both Secrets and ConfigMaps. Unless a driver is specified, prefers Secrets, which are Helm's
  * default.
  */
-const ofOneDriver = (objects: readonly StoredObject[], wanted: Looking['driver']): readonly StoredObject[] => {
-	const driver = wanted ?? (objects.some(object => object.driver === 'secret') ? 'secret' : objects[0]?.driver);
+const filterToSingleDriver = (objects: readonly StoredObject[], requested: ReleaseLookupSession['driver']): readonly StoredObject[] => {
+	const driver = requested ?? (objects.some(object => object.driver === 'secret') ? 'secret' : objects[0]?.driver);
 	return objects.filter(object => object.driver === driver);
 };
 
-const shownPlaces = 5;
+const maxSuggestedNamespaces = 5;
 
-const noneHint = (world: Looking['world'], namespace: string): string => world === 'folder'
+const formatReleaseNotFoundHint = (backend: ReleaseLookupSession['backend'], namespace: string): string => backend === 'folder'
 	? `Run helm-triage list to see the releases in this input. kubectl get all omits the Secrets and ConfigMaps that store releases; export them with: kubectl get secrets -l owner=helm -n ${namespace} -o yaml.`
 	: 'Run helm-triage list to see all releases. If the release uses another storage driver, set --driver.';
 
-const nowhere = ({name, namespace, world}: {readonly name: string; readonly namespace: string; readonly world: Looking['world']}, elsewhere: Result<LedgerListing>, places: readonly string[]): ReturnType<typeof fail> => {
-	if (places.length > 0) {
-		const named = places.length > shownPlaces ? [...places.slice(0, shownPlaces), `${places.length - shownPlaces} more`] : places;
-		return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, `${places.length === 1 ? 'Namespace' : 'Namespaces'} ${joinAnd(named)} ${places.length === 1 ? 'has' : 'have'} a release with this name. Use ${places[0]}/${name}.`);
+const failReleaseNotFound = ({name, namespace, backend}: {readonly name: string; readonly namespace: string; readonly backend: ReleaseLookupSession['backend']}, clusterListing: Result<ReleaseRecordListing>, namespaces: readonly string[]): ReturnType<typeof fail> => {
+	if (namespaces.length > 0) {
+		const listedNamespaces = namespaces.length > maxSuggestedNamespaces ? [...namespaces.slice(0, maxSuggestedNamespaces), `${namespaces.length - maxSuggestedNamespaces} more`] : namespaces;
+		return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, `${namespaces.length === 1 ? 'Namespace' : 'Namespaces'} ${joinWithAnd(listedNamespaces)} ${namespaces.length === 1 ? 'has' : 'have'} a release with this name. Use ${namespaces[0]}/${name}.`);
 	}
 
-	if (elsewhere.ok && elsewhere.value.narrowedTo === null && elsewhere.value.unread.length === 0) {
-		return fail('not-found', `Release ${name} not found in namespace ${namespace} or any other namespace.`, noneHint(world, namespace));
+	if (clusterListing.ok && clusterListing.value.narrowedTo === null && clusterListing.value.readErrors.length === 0) {
+		return fail('not-found', `Release ${name} not found in namespace ${namespace} or any other namespace.`, formatReleaseNotFoundHint(backend, namespace));
 	}
 
-	const [unread] = elsewhere.ok ? elsewhere.value.unread : [elsewhere.problem];
-	return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, world === 'folder' && unread !== undefined
-		? `The release may be in a file that could not be read. ${unread.message}`
+	const [readError] = clusterListing.ok ? clusterListing.value.readErrors : [clusterListing.problem];
+	return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, backend === 'folder' && readError !== undefined
+		? `The release may be in a file that could not be read. ${readError.message}`
 		: 'Some namespaces could not be searched. Specify the namespace with -n or as NAMESPACE/NAME.');
 };
 
@@ -67,57 +67,57 @@ const nowhere = ({name, namespace, world}: {readonly name: string; readonly name
  * a namespace also matches records that have none.
  * Errors: list errors, or `not-found` with the namespaces that do have the release.
  */
-export async function * findRelease(session: Looking, {namespace, name}: ReleaseQuery, signal: AbortSignal): AsyncGenerator<Step<never>, Result<FoundRelease>, void> {
-	const wanted = namespace ?? session.place.namespace;
-	const here = yield * lookIn(session, wanted, name, signal);
-	if (!here.ok) {
-		return here;
+export async function * findRelease(session: ReleaseLookupSession, {namespace, name}: ReleaseQuery, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<FoundRelease>, void> {
+	const requested = namespace ?? session.location.namespace;
+	const namespaceListing = yield * listRecordsByReleaseName(session, requested, name, signal);
+	if (!namespaceListing.ok) {
+		return namespaceListing;
 	}
 
-	if (here.value.objects.length > 0) {
-		return ok({namespace: wanted, objects: ofOneDriver(here.value.objects, session.driver), listing: here.value});
+	if (namespaceListing.value.objects.length > 0) {
+		return ok({namespace: requested, objects: filterToSingleDriver(namespaceListing.value.objects, session.driver), listing: namespaceListing.value});
 	}
 
-	const [unread] = here.value.unread;
-	if (unread !== undefined && session.world !== 'folder') {
-		return {ok: false, problem: unread};
+	const [readError] = namespaceListing.value.readErrors;
+	if (readError !== undefined && session.backend !== 'folder') {
+		return {ok: false, problem: readError};
 	}
 
-	const anywhere = yield * lookIn(session, null, name, signal);
+	const clusterListing = yield * listRecordsByReleaseName(session, null, name, signal);
 	if (signal.aborted) {
 		return fail('interrupted', `Interrupted while searching for release ${name}.`);
 	}
 
-	const objects = anywhere.ok ? anywhere.value.objects : [];
-	const places = new Set(objects.map(object => object.namespace)).values().toArray();
-	const unplaced = objects.filter(object => object.namespace === null);
-	if (anywhere.ok && namespace !== null && session.world === 'folder' && unplaced.length > 0) {
-		return ok({namespace: null, objects: ofOneDriver(unplaced, session.driver), listing: anywhere.value});
+	const objects = clusterListing.ok ? clusterListing.value.objects : [];
+	const namespaces = new Set(objects.map(object => object.namespace)).values().toArray();
+	const withoutNamespace = objects.filter(object => object.namespace === null);
+	if (clusterListing.ok && namespace !== null && session.backend === 'folder' && withoutNamespace.length > 0) {
+		return ok({namespace: null, objects: filterToSingleDriver(withoutNamespace, session.driver), listing: clusterListing.value});
 	}
 
-	if (anywhere.ok && namespace === null && session.world === 'folder' && places.length === 1) {
-		return ok({namespace: places[0]!, objects: ofOneDriver(objects, session.driver), listing: anywhere.value});
+	if (clusterListing.ok && namespace === null && session.backend === 'folder' && namespaces.length === 1) {
+		return ok({namespace: namespaces[0]!, objects: filterToSingleDriver(objects, session.driver), listing: clusterListing.value});
 	}
 
-	const missing = nowhere({name, namespace: wanted, world: session.world}, anywhere, places.filter(place => place !== null && place !== wanted).map(String).toSorted());
-	if (places.length > 0) {
-		return missing;
+	const notFound = failReleaseNotFound({name, namespace: requested, backend: session.backend}, clusterListing, namespaces.filter(candidate => candidate !== null && candidate !== requested).map(String).toSorted());
+	if (namespaces.length > 0) {
+		return notFound;
 	}
 
-	const others = yield * inside(session.store.list({namespace, name: null}, signal));
-	const similar = others.ok ? similarReleases(name, wanted, others.value.objects) : [];
-	return similar.length === 0 ? missing : fail('not-found', missing.problem.message, `Did you mean ${similar.join(' or ')}? ${missing.problem.hint ?? ''}`);
+	const allReleases = yield * forwardProgress(session.store.list({namespace, name: null}, signal));
+	const similar = allReleases.ok ? findSimilarReleases(name, requested, allReleases.value.objects) : [];
+	return similar.length === 0 ? notFound : fail('not-found', notFound.problem.message, `Did you mean ${similar.join(' or ')}? ${notFound.problem.hint ?? ''}`);
 }
 
-const maxSuggestions = 3;
+const maxSuggestedReleases = 3;
 
 /** Releases whose names resemble or contain `typed`, those in the current namespace first. */
-const similarReleases = (typed: string, currentNamespace: string, objects: readonly StoredObject[]): readonly string[] => {
+const findSimilarReleases = (typed: string, currentNamespace: string, objects: readonly StoredObject[]): readonly string[] => {
 	const lowercase = typed.toLowerCase();
 	const matches = objects
-		.map(object => ({namespace: object.namespace, name: releaseNameOf(object) ?? ''}))
-		.filter(({name}) => name !== '' && (name.split('-').includes(lowercase) || suggest(lowercase, [name]) !== null))
+		.map(object => ({namespace: object.namespace, name: getRecordReleaseName(object) ?? ''}))
+		.filter(({name}) => name !== '' && (name.split('-').includes(lowercase) || suggestClosestMatch(lowercase, [name]) !== null))
 		.toSorted((a, b) => Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace)
 			|| Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length));
-	return [...new Set(matches.map(({namespace, name}) => namespace === null ? name : `${namespace}/${name}`))].slice(0, maxSuggestions);
+	return [...new Set(matches.map(({namespace, name}) => namespace === null ? name : `${namespace}/${name}`))].slice(0, maxSuggestedReleases);
 };

@@ -1,40 +1,40 @@
-import type {HelmFound} from '../core/helm/found.ts';
-import {judgeLock} from '../core/ledger/judge-lock.ts';
-import {lockTimeout} from '../core/policy/lock-timeout.ts';
-import {policiesFor} from '../core/policy/policy-for.ts';
-import {known, notAsked, type Known} from '../core/problem/known.ts';
-import {liveWhole} from '../core/runbook/live-whole.ts';
-import {signsOf} from '../core/runbook/lock-facts.ts';
-import {ownersOf} from '../core/runbook/owners.ts';
+import type {HelmBinary} from '../core/helm/found.ts';
+import {evaluateLock} from '../core/ledger/judge-lock.ts';
+import {getLockPolicyTimeout} from '../core/policy/lock-timeout.ts';
+import {resolveAllPolicies} from '../core/policy/policy-for.ts';
+import {toKnown, notRequested, type MaybeKnown} from '../core/problem/known.ts';
+import {checkFullyApplied} from '../core/runbook/live-whole.ts';
+import {getLockActivity} from '../core/runbook/lock-facts.ts';
+import {findExternalOwners} from '../core/runbook/owners.ts';
 import type {Facts} from '../core/runbook/types.ts';
 import type {Session} from '../ports/session.ts';
-import {nothingAround, type AroundFacts} from './around/read-around.ts';
-import {nothingLive, type LiveFacts} from './drift/live-facts.ts';
+import {uncheckedClusterFacts, type RelatedClusterFacts} from './around/read-around.ts';
+import {emptyLiveFacts, type LiveFacts} from './drift/live-facts.ts';
 import type {LoadedHistory} from './load-history.ts';
 
-type Asking = Pick<Session, 'helm' | 'world' | 'place' | 'ownFlags' | 'staleAfter' | 'clientDead' | 'config'>;
+type FactCollectionSession = Pick<Session, 'helm' | 'backend' | 'location' | 'connectionFlags' | 'staleAfter' | 'clientDead' | 'config'>;
 
-const helmHere = async ({helm}: Asking, signal: AbortSignal): Promise<Known<HelmFound>> => {
+const detectLocalHelm = async ({helm}: FactCollectionSession, signal: AbortSignal): Promise<MaybeKnown<HelmBinary>> => {
 	if (helm === null) {
-		return notAsked;
+		return notRequested;
 	}
 
 	const found = await helm.find(signal);
-	return found.ok ? known(found.value) : {known: false, why: 'failed'};
+	return found.ok ? toKnown(found.value) : {known: false, why: 'failed'};
 };
 
 /** Facts from a user-supplied log and from other releases with the same name. */
-export type ToldFacts = Pick<Facts, 'log' | 'elsewhere'>;
+export type ExternalFacts = Pick<Facts, 'log' | 'elsewhere'>;
 
 /** Evidence about whether the Helm client that holds the lock is still running. */
-type ClientFacts = Pick<Facts, 'samples' | 'runners' | 'ownRun'>;
+type LockClientFacts = Pick<Facts, 'samples' | 'runners' | 'localRun'>;
 
-const noClient: ClientFacts = {samples: notAsked, runners: notAsked, ownRun: notAsked};
+const emptyLockClientFacts: LockClientFacts = {samples: notRequested, runners: notRequested, localRun: notRequested};
 
-const nothingTold: ToldFacts = {log: notAsked, elsewhere: notAsked};
+const emptyExternalFacts: ExternalFacts = {log: notRequested, elsewhere: notRequested};
 
 /** Facts that the caller has already collected. */
-type Gathered = {readonly live?: LiveFacts; readonly around?: AroundFacts; readonly remains?: Facts['remains']; readonly told?: ToldFacts; readonly client?: ClientFacts};
+type CollectedFacts = {readonly live?: LiveFacts; readonly around?: RelatedClusterFacts; readonly leftovers?: Facts['leftovers']; readonly userInput?: ExternalFacts; readonly client?: LockClientFacts};
 
 /**
  * Assembles the input to the runbook rules: history, live resources, lock state, owners, the local Helm version and log
@@ -42,35 +42,35 @@ type Gathered = {readonly live?: LiveFacts; readonly around?: AroundFacts; reado
  * Anything that was not collected is `not-asked`, so that rules do not mistake it for absent. `target` is null for a
  * dump, because there is no cluster to run commands against.
  */
-export const gatherFacts = async (session: Asking, loaded: LoadedHistory, signal: AbortSignal, gathered: Gathered = {}): Promise<Facts> => {
-	const {live = nothingLive, around = nothingAround, remains = notAsked, told = nothingTold, client = noClient} = gathered;
-	const {makers, ...parts} = around;
+export const gatherFacts = async (session: FactCollectionSession, loaded: LoadedHistory, signal: AbortSignal, collected: CollectedFacts = {}): Promise<Facts> => {
+	const {live = emptyLiveFacts, around: contextFacts = uncheckedClusterFacts, leftovers: orphanedResources = notRequested, userInput: externalFacts = emptyExternalFacts, client = emptyLockClientFacts} = collected;
+	const {gitOpsOwners: makers, ...otherContextFacts} = contextFacts;
 	const {history, serverTime, serverTimeIsFloor} = loaded;
-	const {world, place, ownFlags, staleAfter, clientDead, config} = session;
+	const {backend, location, connectionFlags, staleAfter, clientDead, config} = session;
 	const time = {now: serverTime, nowIsFloor: serverTimeIsFloor, staleAfter, clientDead};
-	const owners = ownersOf(history, live.drift.known ? live.drift.value.report.objects.map(({live: object}) => object) : [], makers);
-	const namespace = history.release.namespace ?? place.namespace;
-	const policies = policiesFor({
-		context: place.context, namespace, name: history.release.name, isOwned: owners.length > 0,
+	const owners = findExternalOwners(history, live.drift.known ? live.drift.value.report.objects.map(({live: object}) => object) : [], makers);
+	const namespace = history.release.namespace ?? location.namespace;
+	const policies = resolveAllPolicies({
+		context: location.context, namespace, name: history.release.name, isOwned: owners.length > 0,
 	}, config.policies);
 	return Object.freeze({
 		release: history.release,
 		history,
-		lock: judgeLock(history, {
-			...time, policyTimeout: lockTimeout(policies, history), live: liveWhole(history, {...live, apis: around.apis}), signs: signsOf({
+		lock: evaluateLock(history, {
+			...time, policyTimeout: getLockPolicyTimeout(policies, history), live: checkFullyApplied(history, {...live, apis: contextFacts.apis}), signs: getLockActivity({
 				history, now: serverTime, ...live, ...client,
 			}),
 		}),
 		...time,
 		owners,
-		helm: await helmHere(session, signal),
+		helm: await detectLocalHelm(session, signal),
 		...live,
-		...parts,
-		remains,
+		...otherContextFacts,
+		leftovers: orphanedResources,
 		...client,
-		...told,
+		...externalFacts,
 		policies,
-		target: world === 'folder' ? null : {context: place.context, namespace, flags: place.helmFlags},
-		ownFlags,
+		target: backend === 'folder' ? null : {context: location.context, namespace, flags: location.helmFlags},
+		connectionFlags,
 	});
 };

@@ -5,21 +5,21 @@ import pLimit from 'p-limit';
  * not started map to null. `mapper` must return expected failures rather than reject.
  * @yields The number of results collected so far.
  */
-export async function * inParallel<In, Out>(
+export async function * mapConcurrently<In, Out>(
 	items: readonly In[],
-	limit: number,
-	work: (item: In) => Promise<Out>,
-	isOver: (result: Out) => boolean,
+	concurrency: number,
+	mapper: (item: In) => Promise<Out>,
+	shouldStop: (result: Out) => boolean,
 ): AsyncGenerator<number, ReadonlyArray<Out | null>, void> {
-	const run = pLimit(limit);
+	const run = pLimit(concurrency);
 	let isStopped = false;
 	const tasks = items.map(async item => run(async () => {
 		if (isStopped) {
 			return null;
 		}
 
-		const result = await work(item);
-		isStopped ||= isOver(result);
+		const result = await mapper(item);
+		isStopped ||= shouldStop(result);
 		return result;
 	}));
 	// A rejection is thrown by the loop below; until then it must not count as unhandled.

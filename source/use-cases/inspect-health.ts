@@ -1,43 +1,43 @@
-import {prepareJudging, type JudgedObject, type Neighbours} from '../core/health/judge-object.ts';
-import {toldPods} from '../core/health/pods.ts';
+import {createHealthEvaluator, type EvaluatedResource, type NamespaceHealthInputs} from '../core/health/judge-object.ts';
+import {toPodSummaries} from '../core/health/pods.ts';
 import type {Health} from '../core/health/types.ts';
-import {filledTextAt, isApiObject, objectAt} from '../core/object/api-value.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField} from '../core/object/api-value.ts';
 import {fail, ok} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
-import {neighbourQueries} from './health/neighbour-queries.ts';
+import type {AsyncTask} from '../ports/step.ts';
+import {buildHealthQueries} from './health/neighbour-queries.ts';
 import {readLogs} from './health/read-logs.ts';
-import {readNeighbours, type ReadNeighbours} from './health/read-neighbours.ts';
+import {readHealthRelatedResources, type RelatedResourcesResult} from './health/read-neighbours.ts';
 import type {HealthTarget} from './health/target.ts';
-import {createTeacher} from './health/teach.ts';
-import {inside} from './progress.ts';
-import type {Unread} from './unread.ts';
+import {createHealthSecretScanner} from './health/teach.ts';
+import {forwardProgress} from './progress.ts';
+import type {ReadFailure} from './unread.ts';
 
 /** Health by resource address, and the data that could not be read. */
-export type InspectedHealth = {
+export type HealthInspection = {
 	readonly health: ReadonlyMap<string, Health>;
-	readonly unread: readonly Unread[];
+	readonly readErrors: readonly ReadFailure[];
 };
 
-type Asking = Pick<Session, 'cluster' | 'clock' | 'redactor'>;
+type HealthSession = Pick<Session, 'cluster' | 'clock' | 'redactor'>;
 
-const nothingRead: Omit<Neighbours, 'now'> = {pods: null, between: [], warnings: [], classes: null};
+const emptyRelatedResources: Omit<NamespaceHealthInputs, 'now'> = {pods: null, between: [], warnings: [], classes: null};
 
 /** The live resource's own namespace takes precedence over the one used to look it up. */
-const namespaceOf = ({namespace, live}: HealthTarget): string | null => isApiObject(live) ? filledTextAt(objectAt(live, 'metadata'), 'namespace') ?? namespace : namespace;
+const getHealthTargetNamespace = ({namespace, live}: HealthTarget): string | null => isApiObject(live) ? getNonEmptyStringField(getObjectField(live, 'metadata'), 'namespace') ?? namespace : namespace;
 
-type Judged = {readonly target: HealthTarget; readonly judged: JudgedObject};
+type EvaluatedHealthTarget = {readonly target: HealthTarget; readonly evaluated: EvaluatedResource};
 
-const judgeAll = async (redactor: Session['redactor'], objects: readonly HealthTarget[], {of}: Pick<ReadNeighbours, 'of'>, signal: AbortSignal): Promise<readonly Judged[]> => {
-	const all: Judged[] = [];
-	for (const [namespace, there] of Map.groupBy(objects, object => namespaceOf(object))) {
-		const neighbours = of(namespace);
-		const judge = prepareJudging(neighbours);
-		const teach = createTeacher(redactor, neighbours.pods ?? []);
-		for (const target of there) {
-			const judged = judge(target.live);
-			teach(target.live, judged);
-			all.push({target, judged});
+const evaluateHealthTargets = async (redactor: Session['redactor'], objects: readonly HealthTarget[], {of: getRelated}: Pick<RelatedResourcesResult, 'of'>, signal: AbortSignal): Promise<readonly EvaluatedHealthTarget[]> => {
+	const results: EvaluatedHealthTarget[] = [];
+	for (const [namespace, targets] of Map.groupBy(objects, object => getHealthTargetNamespace(object))) {
+		const related = getRelated(namespace);
+		const evaluate = createHealthEvaluator(related);
+		const registerSecrets = createHealthSecretScanner(redactor, related.pods ?? []);
+		for (const target of targets) {
+			const health = evaluate(target.live);
+			registerSecrets(target.live, health);
+			results.push({target, evaluated: health});
 		}
 
 		if (signal.aborted) {
@@ -45,7 +45,7 @@ const judgeAll = async (redactor: Session['redactor'], objects: readonly HealthT
 		}
 	}
 
-	return all;
+	return results;
 };
 
 /**
@@ -55,29 +55,29 @@ const judgeAll = async (redactor: Session['redactor'], objects: readonly HealthT
  * and health is based on the resource alone. Text is returned unredacted, with its secrets registered with the
  * redactor. Errors: `interrupted`.
  */
-export async function * inspectHealth({cluster, clock, redactor}: Asking, objects: readonly HealthTarget[], signal: AbortSignal): Steps<InspectedHealth> {
+export async function * inspectHealth({cluster, clock, redactor}: HealthSession, objects: readonly HealthTarget[], signal: AbortSignal): AsyncTask<HealthInspection> {
 	const now = clock.now();
-	const read = cluster === null ? null : yield * inside(readNeighbours(cluster, neighbourQueries(objects, namespaceOf), now, signal));
+	const read = cluster === null ? null : yield * forwardProgress(readHealthRelatedResources(cluster, buildHealthQueries(objects, getHealthTargetNamespace), now, signal));
 	if (read?.ok === false) {
 		return read;
 	}
 
-	const around = read?.value ?? {of: () => ({...nothingRead, now}), unread: [{what: 'pods, events and logs: no cluster connection', verb: null}]};
-	const all = await judgeAll(redactor, objects, around, signal);
-	const candidates = all
-		.filter(({judged: {status, pods}}) => status !== 'ready' || pods?.[0]?.status === 'ready')
-		.map(({target: {address}, judged: {pods}}) => ({address, pods: pods ?? []}));
+	const related = read?.value ?? {of: () => ({...emptyRelatedResources, now}), readErrors: [{what: 'pods, events and logs: no cluster connection', verb: null}]};
+	const results = await evaluateHealthTargets(redactor, objects, related, signal);
+	const candidates = results
+		.filter(({evaluated: {status, pods}}) => status !== 'ready' || pods?.[0]?.status === 'ready')
+		.map(({target: {address}, evaluated: {pods}}) => ({address, pods: pods ?? []}));
 	yield {kind: 'progress', what: 'reading logs', done: 0, total: null};
-	const {logs, unread} = cluster === null ? {logs: [], unread: []} : await readLogs({cluster, redactor}, candidates, signal);
+	const {logs, readErrors} = cluster === null ? {logs: [], readErrors: []} : await readLogs({cluster, redactor}, candidates, signal);
 	if (signal.aborted) {
 		return fail('interrupted', 'The health check was interrupted.');
 	}
 
 	return ok({
-		health: new Map(all.map(({target: {address}, judged: {status, reason, pods, events}}) => {
+		health: new Map(results.map(({target: {address}, evaluated: {status, reason, pods, events}}) => {
 			const log = logs.find(other => other.address === address) ?? null;
-			return [address, {status, reason, pods: toldPods(pods ?? []), podCount: pods?.length ?? null, events, log: log?.lines ?? [], logOf: log?.source ?? null}] as const;
+			return [address, {status, reason, pods: toPodSummaries(pods ?? []), podCount: pods?.length ?? null, events, log: log?.lines ?? [], logOf: log?.source ?? null}] as const;
 		})),
-		unread: [...around.unread, ...unread],
+		readErrors: [...related.readErrors, ...readErrors],
 	});
 }

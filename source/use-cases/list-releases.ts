@@ -1,13 +1,13 @@
-import {groupReleases} from '../core/ledger/group-releases.ts';
-import type {LedgerRecord, ReleaseRow} from '../core/ledger/types.ts';
-import {stateKey} from '../core/object/stored-object.ts';
+import {buildReleaseRows} from '../core/ledger/group-releases.ts';
+import type {ReleaseRecord, ReleaseRow} from '../core/ledger/types.ts';
+import {getRecordCacheKey} from '../core/object/stored-object.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
-import type {LedgerListing} from '../ports/ledger-store.ts';
+import type {ReleaseRecordListing} from '../ports/ledger-store.ts';
 import type {Session} from '../ports/session.ts';
-import type {Step, Steps} from '../ports/step.ts';
-import {asKnown, readRecords} from './read-records.ts';
+import type {TaskUpdate, AsyncTask} from '../ports/step.ts';
+import {withCachedPayload, readRecords} from './read-records.ts';
 
-type ListInput = {
+type ListReleasesInput = {
 	/** Null lists all accessible namespaces. */
 	readonly namespace: string | null;
 	/** Also decodes the latest record of each release and verifies it against its labels. */
@@ -17,13 +17,13 @@ type ListInput = {
 /** Releases sorted by severity, and the underlying listing with any read errors. */
 type ListedReleases = {
 	readonly rows: readonly ReleaseRow[];
-	readonly listing: LedgerListing;
+	readonly listing: ReleaseRecordListing;
 };
 
-const limit = 16;
+const maxConcurrentLatestRecordReads = 16;
 
-const listed = (session: Session, listing: LedgerListing, records: readonly LedgerRecord[]): ListedReleases => {
-	const rows = groupReleases(records, {now: listing.serverTime, nowIsFloor: listing.serverTimeIsFloor, staleAfter: session.staleAfter});
+const buildReleaseList = (session: Session, listing: ReleaseRecordListing, records: readonly ReleaseRecord[]): ListedReleases => {
+	const rows = buildReleaseRows(records, {now: listing.serverTime, nowIsFloor: listing.serverTimeIsFloor, staleAfter: session.staleAfter});
 	// A Secret value can equal a release or namespace name. Redacting that name would break suggested commands.
 	for (const name of new Set(rows.flatMap(row => [row.name, row.namespace ?? row.name]))) {
 		session.redactor.keep(name);
@@ -37,13 +37,13 @@ const listed = (session: Session, listing: LedgerListing, records: readonly Ledg
  * payload of each release; a denied read is reported in the listing and does not fail the call.
  * @yields Progress and partial lists. The first list may omit superseded records.
  */
-export async function * listReleases(session: Session, {namespace, check}: ListInput, signal: AbortSignal): Steps<ListedReleases> {
-	const known = (listing: LedgerListing): ListedReleases => listed(session, listing, listing.objects.map(object => asKnown(session, object)));
+export async function * listReleases(session: Session, {namespace, check}: ListReleasesInput, signal: AbortSignal): AsyncTask<ListedReleases> {
+	const buildFromCache = (listing: ReleaseRecordListing): ListedReleases => buildReleaseList(session, listing, listing.objects.map(object => withCachedPayload(session, object)));
 	const steps = session.store.list({namespace, name: null}, signal);
 	for (;;) {
 		const step = await steps.next();
 		if (!step.done) {
-			yield step.value.kind === 'progress' ? step.value : {kind: 'partial', value: known(step.value.value)};
+			yield step.value.kind === 'progress' ? step.value : {kind: 'partial', value: buildFromCache(step.value.value)};
 			continue;
 		}
 
@@ -53,11 +53,11 @@ export async function * listReleases(session: Session, {namespace, check}: ListI
 		}
 
 		if (!check) {
-			return ok(known(result.value));
+			return ok(buildFromCache(result.value));
 		}
 
-		yield {kind: 'partial', value: known(result.value)};
-		return yield * checked(session, result.value, signal);
+		yield {kind: 'partial', value: buildFromCache(result.value)};
+		return yield * verifyLatestRecords(session, result.value, signal);
 	}
 }
 
@@ -65,32 +65,32 @@ export async function * listReleases(session: Session, {namespace, check}: ListI
  * Reads the latest payload of every release. If a payload has a lower revision than its label, another record may
  * become the latest, and is read too.
  */
-async function * checked(session: Session, listing: LedgerListing, signal: AbortSignal): AsyncGenerator<Step<never>, Result<ListedReleases>, void> {
-	const records = new Map(listing.objects.map(object => [stateKey(object), asKnown(session, object)]));
-	const unread = [...listing.unread];
-	const tried = new Set<string>();
+async function * verifyLatestRecords(session: Session, listing: ReleaseRecordListing, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<ListedReleases>, void> {
+	const records = new Map(listing.objects.map(object => [getRecordCacheKey(object), withCachedPayload(session, object)]));
+	const readErrors = [...listing.readErrors];
+	const attemptedKeys = new Set<string>();
 	for (;;) {
-		const rows = groupReleases(records.values().toArray());
-		const open = rows.map(({newest}) => newest).filter(({object, decoded}) => decoded === null && !tried.has(stateKey(object))).map(({object}) => object);
-		if (open.length === 0) {
-			return ok(listed(session, {...listing, unread}, records.values().toArray()));
+		const rows = buildReleaseRows(records.values().toArray());
+		const pending = rows.map(({newest}) => newest).filter(({object, decoded}) => decoded === null && !attemptedKeys.has(getRecordCacheKey(object))).map(({object}) => object);
+		if (pending.length === 0) {
+			return ok(buildReleaseList(session, {...listing, readErrors}, records.values().toArray()));
 		}
 
-		const read = yield * readRecords(session, open, {limit, what: 'reading the latest record of each release'}, signal);
+		const read = yield * readRecords(session, pending, {limit: maxConcurrentLatestRecordReads, what: 'reading the latest record of each release'}, signal);
 		if (!read.ok) {
 			return read;
 		}
 
-		for (const object of open) {
-			tried.add(stateKey(object));
-			records.delete(stateKey(object));
+		for (const object of pending) {
+			attemptedKeys.add(getRecordCacheKey(object));
+			records.delete(getRecordCacheKey(object));
 		}
 
 		for (const record of read.value.records) {
-			records.set(stateKey(record.object), record);
-			tried.add(stateKey(record.object));
+			records.set(getRecordCacheKey(record.object), record);
+			attemptedKeys.add(getRecordCacheKey(record.object));
 		}
 
-		unread.push(...read.value.unread.filter(({message}) => !unread.some(problem => problem.message === message)));
+		readErrors.push(...read.value.readErrors.filter(({message}) => !readErrors.some(error => error.message === message)));
 	}
 }

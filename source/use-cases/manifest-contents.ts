@@ -1,24 +1,24 @@
-import {knownKinds} from '../core/manifest/declared-kinds.ts';
-import {documentAddress} from '../core/manifest/objects.ts';
-import type {ManifestFault} from '../core/manifest/types.ts';
+import {listKnownKinds} from '../core/manifest/declared-kinds.ts';
+import {getDocumentAddress} from '../core/manifest/objects.ts';
+import type {ManifestError} from '../core/manifest/types.ts';
 import type {Release} from '../core/record/types.ts';
 import type {Session} from '../ports/session.ts';
-import type {Step} from '../ports/step.ts';
-import {readDocuments} from './read-documents.ts';
+import type {TaskUpdate} from '../ports/step.ts';
+import {readManifestDocuments} from './read-documents.ts';
 
 /** A resource in a stored manifest, or a document that Helm cannot build. */
-type ContainedObject = {
+type ManifestContentsEntry = {
 	/** For example `Deployment.apps/NAMESPACE/NAME`. Null if the document has no name or uses `generateName`. */
 	readonly address: string | null;
 	/** The template path from the `# Source:` comment, if present. */
 	readonly source: string | null;
 	/** One-based line in the manifest. */
 	readonly line: number;
-	readonly faults: readonly ManifestFault[];
+	readonly faults: readonly ManifestError[];
 };
 
 export type ManifestContents = {
-	readonly objects: readonly ContainedObject[];
+	readonly objects: readonly ManifestContentsEntry[];
 	/** The number of blank documents, comment-only documents and empty lists. */
 	readonly emptyDocuments: number;
 };
@@ -27,21 +27,21 @@ export type ManifestContents = {
  * Lists a manifest's resources in order, expanding lists as Helm does. Whether a kind is namespaced comes from API
  * discovery if available, otherwise from the manifest's CRDs and the built-in kinds.
  */
-export async function * manifestContents({cluster, place}: Session, release: Release, signal: AbortSignal): AsyncGenerator<Step<never>, ManifestContents> {
+export async function * listManifestContents({cluster, location}: Session, release: Release, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, ManifestContents> {
 	yield {
 		kind: 'progress', what: 'reading the manifest', done: 0, total: null,
 	};
-	const documents = await readDocuments(release.manifest, signal);
+	const documents = await readManifestDocuments(release.manifest, signal);
 	const discovery = cluster === null ? null : await cluster.discover(signal);
-	const served = knownKinds(documents, discovery?.ok ? discovery.value.kinds : null);
-	const built = documents.filter(({content}) => content !== 'empty');
+	const served = listKnownKinds(documents, discovery?.ok ? discovery.value.kinds : null);
+	const nonEmpty = documents.filter(({content}) => content !== 'empty');
 	return {
-		objects: built.map(document => ({
-			address: documentAddress(document, release.namespace ?? place.namespace, served),
+		objects: nonEmpty.map(document => ({
+			address: getDocumentAddress(document, release.namespace ?? location.namespace, served),
 			source: document.source,
 			line: document.line,
 			faults: document.faults,
 		})),
-		emptyDocuments: documents.length - built.length,
+		emptyDocuments: documents.length - nonEmpty.length,
 	};
 }

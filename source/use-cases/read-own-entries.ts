@@ -1,22 +1,22 @@
 import type {JournalEntry} from '../core/journal/journal-text.ts';
 import type {ReleaseReference} from '../core/ledger/types.ts';
-import {isStart} from '../core/lock/own-run.ts';
-import {stateNow} from '../core/plan/ending.ts';
-import {helmError} from '../core/plan/helm-error.ts';
-import {readSaved} from '../core/plan/undo/saved-records.ts';
+import {isHelmStartEntry} from '../core/lock/own-run.ts';
+import {describeCurrentReleaseState} from '../core/plan/ending.ts';
+import {extractHelmError} from '../core/plan/helm-error.ts';
+import {parseBackup} from '../core/plan/undo/saved-records.ts';
 import {ok, type Result} from '../core/problem/problem.ts';
-import {actsOf, type Act} from '../core/report/acts.ts';
-import {entriesOf} from '../core/report/own-entries.ts';
+import {buildAuditEntries, type AuditEntry} from '../core/report/acts.ts';
+import {filterJournalEntries} from '../core/report/own-entries.ts';
 import type {HelmLog} from '../ports/file-system.ts';
 import type {Session} from '../ports/session.ts';
-import {decodeSaved} from './decode-saved.ts';
-import {loadHistoryOrNone} from './load-history.ts';
-import {drained} from './progress.ts';
+import {decodeBackupRecords} from './decode-saved.ts';
+import {loadHistoryOrEmpty} from './load-history.ts';
+import {drainSteps} from './progress.ts';
 
 type ReleaseName = Pick<ReleaseReference, 'namespace' | 'name'>;
 
 /** The exit code was lost with Helm's parent, so the outcome comes from what Helm printed. */
-const outcomeOf = ({steps}: Act, {file, output}: HelmLog): {readonly result: string; readonly reason: string} => {
+const inferOutcomeFromHelmLog = ({steps}: AuditEntry, {file, output}: HelmLog): {readonly result: string; readonly reason: string} => {
 	const success = /^(?:Rollback was a success.*|release ".+" uninstalled)$/mv.exec(output)?.[0];
 	if (success !== undefined) {
 		return steps.some(({step, result}) => step === 'check' && result === 'failed')
@@ -25,7 +25,7 @@ const outcomeOf = ({steps}: Act, {file, output}: HelmLog): {readonly result: str
 	}
 
 	if (/^(?:Error|panic): /mv.test(output)) {
-		return {result: 'failed', reason: `Helm failed: ${helmError(output) ?? 'no message'}`};
+		return {result: 'failed', reason: `Helm failed: ${extractHelmError(output) ?? 'no message'}`};
 	}
 
 	return {
@@ -37,18 +37,18 @@ const outcomeOf = ({steps}: Act, {file, output}: HelmLog): {readonly result: str
 /** Builds the entries that close the last Helm run, if helm-triage died before it could write them. */
 const recoverLostRun = async (session: Session, release: ReleaseName, entries: readonly JournalEntry[]): Promise<Result<readonly JournalEntry[]>> => {
 	const {files, redactor, clock} = session;
-	const start = entries.findLast(entry => isStart(entry));
-	const act = actsOf(entries).findLast(({digest}) => digest === start?.digest);
-	if (start === undefined || act?.ended !== null || session.world !== 'cluster') {
+	const start = entries.findLast(entry => isHelmStartEntry(entry));
+	const auditEntry = buildAuditEntries(entries).findLast(({digest}) => digest === start?.digest);
+	if (start === undefined || auditEntry?.ended !== null || session.backend !== 'cluster') {
 		return ok([]);
 	}
 
 	// After an uninstall, the backup is the only source of the secrets to redact.
-	if (act.backupId !== null) {
-		const backup = await files.readBackup(act.backupId);
-		const saved = backup.ok ? readSaved(act.backupId, backup.value) : backup;
+	if (auditEntry.backupId !== null) {
+		const backup = await files.readBackup(auditEntry.backupId);
+		const saved = backup.ok ? parseBackup(auditEntry.backupId, backup.value) : backup;
 		if (saved.ok) {
-			decodeSaved(session, saved.value);
+			decodeBackupRecords(session, saved.value);
 		}
 	}
 
@@ -60,12 +60,12 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
 	const output = redactor.text(log.value.output);
 	const replaced = log.value.file === null ? undefined : await files.replaceHelmLog?.(log.value.file, output);
 	const file = replaced?.ok ? replaced.value : log.value.file;
-	const outcome = outcomeOf(act, {file, output});
-	const history = await drained(loadHistoryOrNone(session, {...release, revision: null, driver: session.driver ?? 'secret'}, new AbortController().signal));
+	const outcome = inferOutcomeFromHelmLog(auditEntry, {file, output});
+	const history = await drainSteps(loadHistoryOrEmpty(session, {...release, revision: null, driver: session.driver ?? 'secret'}, new AbortController().signal));
 	const details = [
-		`helm-triage exited during the ${act.action}. A later command recorded this outcome.`,
+		`helm-triage exited during the ${auditEntry.action}. A later command recorded this outcome.`,
 		...outcome.reason.split('\n'),
-		...history.ok ? stateNow(history.value) : ['The release records could not be read.'],
+		...history.ok ? describeCurrentReleaseState(history.value) : ['The release records could not be read.'],
 		...file === null ? [] : [`Helm's output is in ${file}.`],
 		...replaced?.ok === false ? [`That file could not be redacted: ${replaced.problem.message}`] : [],
 	];
@@ -79,15 +79,15 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
  * Recovered entries are always returned, and are appended to the journal unless the session is read-only. Fails with
  * `input-unreadable` if the journal or Helm's log cannot be read.
  */
-export const readOwnEntries = async (session: Session, {namespace, name}: ReleaseName): Promise<Result<readonly JournalEntry[]>> => {
-	const {files, place} = session;
+export const readReleaseJournal = async (session: Session, {namespace, name}: ReleaseName): Promise<Result<readonly JournalEntry[]>> => {
+	const {files, location} = session;
 	const read = await files.readJournal();
 	if (!read.ok) {
 		return read;
 	}
 
-	const release = {namespace: namespace ?? place.namespace, name};
-	const entries = entriesOf(read.value.entries, {context: place.context, server: place.server, ...release});
+	const release = {namespace: namespace ?? location.namespace, name};
+	const entries = filterJournalEntries(read.value.entries, {context: location.context, server: location.server, ...release});
 	const recovered = await recoverLostRun(session, release, entries);
 	if (!recovered.ok) {
 		return recovered;

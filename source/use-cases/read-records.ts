@@ -1,27 +1,27 @@
-import type {LedgerRecord} from '../core/ledger/types.ts';
-import {stateKey, type StoredObject} from '../core/object/stored-object.ts';
-import {fail, ok, type Problem, type Result} from '../core/problem/problem.ts';
+import type {ReleaseRecord} from '../core/ledger/types.ts';
+import {getRecordCacheKey, type StoredObject} from '../core/object/stored-object.ts';
+import {fail, ok, type AppError, type Result} from '../core/problem/problem.ts';
 import {decodeRecord} from '../core/record/decode-record.ts';
 import type {Session} from '../ports/session.ts';
-import type {Step} from '../ports/step.ts';
-import {inParallel} from './in-parallel.ts';
+import type {TaskUpdate} from '../ports/step.ts';
+import {mapConcurrently} from './in-parallel.ts';
 
-type Reading = Pick<Session, 'store' | 'cache' | 'redactor' | 'maxDecodedBytes'>;
+type RecordReadSession = Pick<Session, 'store' | 'cache' | 'redactor' | 'maxDecodedBytes'>;
 
 /** `record` is null if it was deleted, and has no payload if access was denied. */
-type ReadOne = Result<{readonly record: LedgerRecord | null; readonly unread: Problem | null}>;
+type RecordReadResult = Result<{readonly record: ReleaseRecord | null; readonly readError: AppError | null}>;
 
-export const asKnown = ({cache}: Pick<Session, 'cache'>, object: StoredObject): LedgerRecord => ({object, decoded: (cache.size === 0 ? null : cache.get(stateKey(object))) ?? null});
+export const withCachedPayload = ({cache}: Pick<Session, 'cache'>, object: StoredObject): ReleaseRecord => ({object, decoded: (cache.size === 0 ? null : cache.get(getRecordCacheKey(object))) ?? null});
 
-const decode = async ({store, cache, redactor, maxDecodedBytes}: Reading, object: StoredObject, signal: AbortSignal): Promise<Result<LedgerRecord>> => {
+const fetchAndDecodeRecord = async ({store, cache, redactor, maxDecodedBytes}: RecordReadSession, object: StoredObject, signal: AbortSignal): Promise<Result<ReleaseRecord>> => {
 	const read = await store.read(object, signal);
 	if (!read.ok) {
 		return read;
 	}
 
-	const known = cache.get(stateKey(read.value.object));
-	if (known !== undefined) {
-		return ok({object: read.value.object, decoded: known});
+	const cached = cache.get(getRecordCacheKey(read.value.object));
+	if (cached !== undefined) {
+		return ok({object: read.value.object, decoded: cached});
 	}
 
 	const decoded = decodeRecord(read.value, {maxBytes: maxDecodedBytes});
@@ -30,31 +30,31 @@ const decode = async ({store, cache, redactor, maxDecodedBytes}: Reading, object
 		redactor.learnRelease(decoded.release);
 	}
 
-	cache.set(stateKey(read.value.object), decoded);
+	cache.set(getRecordCacheKey(read.value.object), decoded);
 	return ok({object: read.value.object, decoded});
 };
 
-const readOne = async (session: Reading, object: StoredObject, signal: AbortSignal): Promise<ReadOne> => {
-	const known = asKnown(session, object);
-	if (known.decoded !== null) {
-		return ok({record: known, unread: null});
+const readRecordIfAccessible = async (session: RecordReadSession, object: StoredObject, signal: AbortSignal): Promise<RecordReadResult> => {
+	const cached = withCachedPayload(session, object);
+	if (cached.decoded !== null) {
+		return ok({record: cached, readError: null});
 	}
 
-	const read = await decode(session, object, signal);
+	const read = await fetchAndDecodeRecord(session, object, signal);
 	if (read.ok) {
-		return ok({record: read.value, unread: null});
+		return ok({record: read.value, readError: null});
 	}
 
 	if (read.problem.code === 'not-found') {
-		return ok({record: null, unread: null});
+		return ok({record: null, readError: null});
 	}
 
-	return read.problem.code === 'forbidden' ? ok({record: known, unread: read.problem}) : read;
+	return read.problem.code === 'forbidden' ? ok({record: cached, readError: read.problem}) : read;
 };
 
-type ReadRecords = {
-	readonly records: readonly LedgerRecord[];
-	readonly unread: readonly Problem[];
+type RecordBatchResult = {
+	readonly records: readonly ReleaseRecord[];
+	readonly readErrors: readonly AppError[];
 };
 
 /**
@@ -63,16 +63,16 @@ type ReadRecords = {
  * once. Any other error fails the call.
  */
 export async function * readRecords(
-	session: Reading,
+	session: RecordReadSession,
 	objects: readonly StoredObject[],
-	{limit, what}: {readonly limit: number; readonly what: string},
+	{limit: concurrency, what: progressLabel}: {readonly limit: number; readonly what: string},
 	signal: AbortSignal,
-): AsyncGenerator<Step<never>, Result<ReadRecords>, void> {
-	const reading = inParallel(objects, limit, async object => readOne(session, object, signal), result => !result.ok || signal.aborted);
+): AsyncGenerator<TaskUpdate<never>, Result<RecordBatchResult>, void> {
+	const reads = mapConcurrently(objects, concurrency, async object => readRecordIfAccessible(session, object, signal), result => !result.ok || signal.aborted);
 	for (;;) {
-		const step = await reading.next();
+		const step = await reads.next();
 		if (!step.done) {
-			yield {kind: 'progress', what, done: step.value, total: objects.length};
+			yield {kind: 'progress', what: progressLabel, done: step.value, total: objects.length};
 			continue;
 		}
 
@@ -86,10 +86,10 @@ export async function * readRecords(
 		}
 
 		const read = step.value.filter(result => result?.ok === true).map(({value}) => value);
-		const unread = new Map(read.flatMap(({unread: problem}) => problem === null ? [] : [[problem.message, problem]]));
+		const readErrors = new Map(read.flatMap(({readError: error}) => error === null ? [] : [[error.message, error]]));
 		return ok({
 			records: read.map(({record}) => record).filter(record => record !== null),
-			unread: unread.values().toArray(),
+			readErrors: readErrors.values().toArray(),
 		});
 	}
 }

@@ -1,31 +1,31 @@
-import {readHistory} from '../core/ledger/read-history.ts';
-import {adoptPlan} from '../core/plan/adopt/adopt-plan.ts';
-import type {AdoptChoice, AdoptFacts, AdoptPlan} from '../core/plan/adopt/types.ts';
-import {ok, type Problem, type Result} from '../core/problem/problem.ts';
-import {counted} from '../core/text/plural.ts';
+import {buildHistory} from '../core/ledger/read-history.ts';
+import {buildAdoptPlan} from '../core/plan/adopt/adopt-plan.ts';
+import type {AdoptOptions, AdoptFacts, AdoptPlan} from '../core/plan/adopt/types.ts';
+import {ok, type AppError, type Result} from '../core/problem/problem.ts';
+import {formatCount} from '../core/text/plural.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
-import {readAdoptObjects} from './adopt/read-objects.ts';
+import type {AsyncTask} from '../ports/step.ts';
+import {readAdoptionResources} from './adopt/read-objects.ts';
 import type {AdoptSources} from './adopt/read-sources.ts';
 import type {ReleaseQuery} from './find-release.ts';
-import {identify} from './identify.ts';
-import {lookOnce} from './look-once.ts';
-import {doing, inside} from './progress.ts';
-import {rehearsed} from './rehearsed.ts';
-import {readFacts, type ReleaseFacts} from './triage-release.ts';
-import {withRights} from './writes/with-rights.ts';
+import {identifyCluster} from './identify.ts';
+import {createCachedSession} from './look-once.ts';
+import {createProgressStep, forwardProgress} from './progress.ts';
+import {finishPlanning} from './rehearsed.ts';
+import {collectReleaseFacts, type ReleaseFacts} from './triage-release.ts';
+import {addPermissionBlockers} from './writes/with-rights.ts';
 
 /** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
-type AdoptInput = ReleaseQuery & AdoptChoice & {
+type AdoptInput = ReleaseQuery & AdoptOptions & {
 	readonly sources: AdoptSources;
 	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
 };
 
-type Release = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
+type AdoptingRelease = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
 
 /** A missing release is not an error, because resources can be adopted before the first install. */
-const releaseIn = (read: Result<ReleaseFacts>, {place, driver}: Session, {namespace, name}: ReleaseQuery): Result<Release> => {
+const resolveAdoptingRelease = (read: Result<ReleaseFacts>, {location, driver}: Session, {namespace, name}: ReleaseQuery): Result<AdoptingRelease> => {
 	if (read.ok) {
 		const {facts, history} = read.value;
 		return ok({
@@ -36,11 +36,11 @@ const releaseIn = (read: Result<ReleaseFacts>, {place, driver}: Session, {namesp
 		});
 	}
 
-	return read.problem.code === 'not-found' ? ok({...noRelease({namespace: namespace ?? place.namespace, name}, driver ?? 'secret'), hint: elsewhereHint(read.problem)}) : read;
+	return read.problem.code === 'not-found' ? ok({...createEmptyAdoptingRelease({namespace: namespace ?? location.namespace, name}, driver ?? 'secret'), hint: getOtherNamespaceHint(read.problem)}) : read;
 };
 
-const noRelease = ({namespace, name}: ReleaseQuery, driver: 'secret' | 'configmap'): Omit<Release, 'hint'> => ({
-	history: readHistory({
+const createEmptyAdoptingRelease = ({namespace, name}: ReleaseQuery, driver: 'secret' | 'configmap'): Omit<AdoptingRelease, 'hint'> => ({
+	history: buildHistory({
 		namespace, name, revision: null, driver,
 	}, []),
 	owners: [],
@@ -48,38 +48,38 @@ const noRelease = ({namespace, name}: ReleaseQuery, driver: 'secret' | 'configma
 });
 
 /** Returns the `not-found` hint only if it points to a release in another namespace. */
-const elsewhereHint = ({hint}: Problem): string | null => hint?.startsWith('Namespace') === true ? hint : null;
+const getOtherNamespaceHint = ({hint}: AppError): string | null => hint?.startsWith('Namespace') === true ? hint : null;
 
 /**
  * Plans adding or removing Helm ownership metadata, based on the release records and live resources. Makes no changes.
  */
-export async function * rehearseAdopt(session: Session, input: AdoptInput, signal: AbortSignal): Steps<AdoptPlan> {
+export async function * planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
 	const {namespace, name, direction, keep, sources, acknowledge} = input;
-	const look = lookOnce(session);
-	const read = releaseIn(yield * inside(readFacts(session, {namespace, name, live: true}, signal, look)), session, {namespace, name});
+	const cachedSession = createCachedSession(session);
+	const read = resolveAdoptingRelease(yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession)), session, {namespace, name});
 	if (!read.ok) {
 		return read;
 	}
 
 	const {hint, ...release} = read.value;
-	const mine = {namespace: release.history.release.namespace ?? session.place.namespace, name};
-	yield doing('checking resource ownership');
-	const objects = await readAdoptObjects(look, sources.wanted, {history: release.history, mine}, signal);
-	const cluster = await identify(session, mine.namespace, signal);
+	const targetRelease = {namespace: release.history.release.namespace ?? session.location.namespace, name};
+	yield createProgressStep('checking resource ownership');
+	const objects = await readAdoptionResources(cachedSession, sources.wanted, {history: release.history, ownRelease: targetRelease}, signal);
+	const cluster = await identifyCluster(session, targetRelease.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
 	}
 
-	const {world, readOnly, clientDead, config, ownFlags} = session;
+	const {backend, readOnly, clientDead, config, connectionFlags} = session;
 	const facts: AdoptFacts = {
 		...release,
 		direction,
 		keep,
 		objects: objects.objects,
-		unlooked: objects.unlooked,
+		uncheckedNamespaces: objects.uncheckedNamespaces,
 		remarks: [
 			...hint === null ? [] : [hint],
-			...objects.missing === 0 ? [] : [`${counted(objects.missing, 'resource')} in the manifest ${objects.missing === 1 ? 'does' : 'do'} not exist yet. Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`],
+			...objects.missing === 0 ? [] : [`${formatCount(objects.missing, 'resource')} in the manifest ${objects.missing === 1 ? 'does' : 'do'} not exist yet. Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`],
 			...sources.remarks,
 		],
 		denied: [],
@@ -87,9 +87,9 @@ export async function * rehearseAdopt(session: Session, input: AdoptInput, signa
 		cluster: cluster.value,
 		protection: config.protection,
 		acknowledge,
-		ownFlags,
-		world,
+		connectionFlags,
+		backend,
 		readOnly,
 	};
-	return rehearsed(await withRights(look, adoptPlan(facts), denied => adoptPlan({...facts, denied}), signal), signal);
+	return finishPlanning(await addPermissionBlockers(cachedSession, buildAdoptPlan(facts), denied => buildAdoptPlan({...facts, denied}), signal), signal);
 }

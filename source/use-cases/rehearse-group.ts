@@ -1,18 +1,18 @@
 import type {ActionRequest} from '../actions/action.ts';
-import {stillCounts} from '../core/group/already.ts';
-import {dependentsOf} from '../core/group/dependencies.ts';
-import {groupPlanOf} from '../core/group/group-plan.ts';
-import {groupNotes} from '../core/group/notes.ts';
-import {orderOf} from '../core/group/order.ts';
-import {lastRunOf, type PastRun} from '../core/group/past-run.ts';
+import {isPreviousRunApplicable} from '../core/group/already.ts';
+import {findTransitiveDependents} from '../core/group/dependencies.ts';
+import {buildGroupPlan} from '../core/group/group-plan.ts';
+import {buildGroupNotes} from '../core/group/notes.ts';
+import {sortReleasesByDependencies} from '../core/group/order.ts';
+import {findPreviousGroupRun, type PreviousGroupRun} from '../core/group/past-run.ts';
 import type {GroupAction, GroupMember, GroupPlan} from '../core/group/types.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
-import {locateAll, type GroupRequest, type Located} from './group/locate.ts';
-import {rehearseMember} from './group/rehearse-member.ts';
-import {doing, type Progress} from './progress.ts';
-import {interrupted} from './rehearsed.ts';
+import type {AsyncTask} from '../ports/step.ts';
+import {resolveGroupMembers, type GroupMemberRequest, type ResolvedGroupMember} from './group/locate.ts';
+import {planGroupMember} from './group/rehearse-member.ts';
+import {createProgressStep, type ProgressStep} from './progress.ts';
+import {planningInterruptedFailure} from './rehearsed.ts';
 
 /** A blocker that the user acknowledged for one release of a group. */
 type GroupAcknowledgement = {
@@ -23,7 +23,7 @@ type GroupAcknowledgement = {
 
 export type GroupInput = {
 	readonly request: ActionRequest;
-	readonly releases: readonly GroupRequest[];
+	readonly releases: readonly GroupMemberRequest[];
 	/** Also includes releases that depend on these, according to the config file. */
 	readonly withDependents: boolean;
 	/** Target revisions from an earlier preview, by release. Used when a release has no explicit revision. */
@@ -31,56 +31,56 @@ export type GroupInput = {
 	readonly acknowledge: readonly GroupAcknowledgement[];
 };
 
-const furtherOf = (session: Session, releases: readonly string[]): readonly string[] => {
+const listAdditionalDependents = (session: Session, releases: readonly string[]): readonly string[] => {
 	const known = new Set(releases);
-	const all = new Set(releases.flatMap(release => [...dependentsOf(release, session.config.dependencies)]));
+	const all = new Set(releases.flatMap(release => [...findTransitiveDependents(release, session.config.dependencies)]));
 	return [...all].filter(release => !known.has(release)).toSorted();
 };
 
-const requestOf = (release: string): GroupRequest => {
+const toGroupMemberRequest = (release: string): GroupMemberRequest => {
 	const slash = release.indexOf('/');
 	return {namespace: release.slice(0, slash), name: release.slice(slash + 1), to: null};
 };
 
 /** `absent` lists dependents that are not installed. */
-type Found = {readonly located: readonly Located[]; readonly absent: readonly Located[]};
+type ResolvedGroup = {readonly located: readonly ResolvedGroupMember[]; readonly absent: readonly ResolvedGroupMember[]};
 
 /** Resolves the requested releases and, with `withDependents`, their dependents. */
-async function * gather(session: Session, {releases, withDependents}: GroupInput, signal: AbortSignal): AsyncGenerator<Progress, Result<Found>, void> {
-	yield doing('finding releases');
-	const named = yield * locateAll(session, releases, true, signal);
-	if (!named.ok || !withDependents) {
-		return named.ok ? ok({located: named.value, absent: []}) : named;
+async function * resolveGroup(session: Session, {releases, withDependents}: GroupInput, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<ResolvedGroup>, void> {
+	yield createProgressStep('finding releases');
+	const requested = yield * resolveGroupMembers(session, releases, true, signal);
+	if (!requested.ok || !withDependents) {
+		return requested.ok ? ok({located: requested.value, absent: []}) : requested;
 	}
 
-	const further = furtherOf(session, named.value.map(({release}) => release));
-	const taken = yield * locateAll(session, further.map(release => requestOf(release)), false, signal);
-	if (!taken.ok) {
-		return taken;
+	const dependentNames = listAdditionalDependents(session, requested.value.map(({release}) => release));
+	const dependents = yield * resolveGroupMembers(session, dependentNames.map(release => toGroupMemberRequest(release)), false, signal);
+	if (!dependents.ok) {
+		return dependents;
 	}
 
 	return ok({
-		located: [...named.value, ...taken.value.filter(({history}) => history !== null)],
-		absent: taken.value.filter(({history}) => history === null),
+		located: [...requested.value, ...dependents.value.filter(({history}) => history !== null)],
+		absent: dependents.value.filter(({history}) => history === null),
 	});
 }
 
 /** `journal` is the error message if the journal could not be read. */
-type Remembered = {readonly past: PastRun | null; readonly journal: string | null};
+type PreviousRunLookup = {readonly past: PreviousGroupRun | null; readonly journal: string | null};
 
-const namesOf = (located: readonly Located[]): readonly string[] => located.map(({release}) => release);
+const listMemberNames = (resolved: readonly ResolvedGroupMember[]): readonly string[] => resolved.map(({release}) => release);
 
-const remember = async ({files, place}: Session, {located, absent}: Found, action: GroupAction): Promise<Remembered> => {
+const readPreviousGroupRun = async ({files, location}: Session, {located: resolved, absent}: ResolvedGroup, action: GroupAction): Promise<PreviousRunLookup> => {
 	const read = await files.readJournal();
 	return read.ok
-		? {past: lastRunOf(read.value.entries, {action, releases: namesOf(located), absent: namesOf(absent)}, place), journal: null}
+		? {past: findPreviousGroupRun(read.value.entries, {action, releases: listMemberNames(resolved), absent: listMemberNames(absent)}, location), journal: null}
 		: {past: null, journal: read.problem.message};
 };
 
 /** Rejects an acknowledgement for a release outside the group. */
-const strayOf = ({acknowledge}: GroupInput, located: readonly Located[]): ReturnType<typeof fail> | null => {
-	const stray = acknowledge.find(({release}) => located.every(one => one.release !== release));
-	return stray === undefined ? null : fail('usage', `--acknowledge refers to ${stray.release}, which is not in this group.`, `Releases in this group: ${located.map(({release}) => release).join(', ')}.`);
+const validateGroupAcknowledgements = ({acknowledge}: GroupInput, resolved: readonly ResolvedGroupMember[]): ReturnType<typeof fail> | null => {
+	const unmatched = acknowledge.find(({release}) => resolved.every(member => member.release !== release));
+	return unmatched === undefined ? null : fail('usage', `--acknowledge refers to ${unmatched.release}, which is not in this group.`, `Releases in this group: ${resolved.map(({release}) => release).join(', ')}.`);
 };
 
 /**
@@ -90,67 +90,67 @@ const strayOf = ({acknowledge}: GroupInput, located: readonly Located[]): Return
  * Errors: `usage` (duplicate release, or acknowledgement outside the group), `not-found`, `interrupted` and errors from
  * `planGroupMember`.
  */
-export async function * rehearseGroup(session: Session, input: GroupInput, signal: AbortSignal): Steps<GroupPlan> {
-	const found = yield * gather(session, input, signal);
+export async function * planGroup(session: Session, input: GroupInput, signal: AbortSignal): AsyncTask<GroupPlan> {
+	const found = yield * resolveGroup(session, input, signal);
 	if (!found.ok) {
 		return found;
 	}
 
 	const {request, acknowledge, chosen} = input;
 	const action = request.kind;
-	const {past: last, journal} = await remember(session, found.value, action);
-	const past = last !== null && stillCounts(last, found.value.located, action) ? last : null;
-	const wasIn = ({release}: Located): boolean => past?.members.has(release) === true;
-	const located = [...found.value.located, ...found.value.absent.filter(one => wasIn(one))];
-	const absent = namesOf(found.value.absent.filter(one => !wasIn(one)));
-	const stray = strayOf(input, located);
-	if (stray !== null) {
-		return stray;
+	const {past: last, journal: journalError} = await readPreviousGroupRun(session, found.value, action);
+	const previousRun = last !== null && isPreviousRunApplicable(last, found.value.located, action) ? last : null;
+	const wasInPreviousRun = ({release}: ResolvedGroupMember): boolean => previousRun?.members.has(release) === true;
+	const resolved = [...found.value.located, ...found.value.absent.filter(member => wasInPreviousRun(member))];
+	const absent = listMemberNames(found.value.absent.filter(member => !wasInPreviousRun(member)));
+	const unmatched = validateGroupAcknowledgements(input, resolved);
+	if (unmatched !== null) {
+		return unmatched;
 	}
 
 	const {dependencies} = session.config;
-	const ids = namesOf(located);
+	const ids = listMemberNames(resolved);
 	const members: GroupMember[] = [];
-	for (const {release, after} of orderOf(ids, dependencies, action)) {
-		const one = located.find(candidate => candidate.release === release)!;
-		const codes = acknowledge.filter(said => said.release === release).map(({code}) => code);
-		const rehearsed = yield * rehearseMember(session, {...one, to: one.to ?? chosen.get(release) ?? null}, {
+	for (const {release, after} of sortReleasesByDependencies(ids, dependencies, action)) {
+		const member = resolved.find(candidate => candidate.release === release)!;
+		const codes = acknowledge.filter(acknowledgement => acknowledgement.release === release).map(({code}) => code);
+		const planned = yield * planGroupMember(session, {...member, to: member.to ?? chosen.get(release) ?? null}, {
 			request,
 			acknowledge: codes,
-			alongside: ids,
-			past,
+			groupMembers: ids,
+			past: previousRun,
 		}, signal);
 		if (signal.aborted) {
-			return interrupted;
+			return planningInterruptedFailure;
 		}
 
-		if (!rehearsed.ok) {
-			return rehearsed;
+		if (!planned.ok) {
+			return planned;
 		}
 
 		members.push({
 			release,
-			reference: one.reference,
+			reference: member.reference,
 			after,
-			named: one.named,
-			...rehearsed.value,
+			named: member.named,
+			...planned.value,
 		});
 	}
 
-	const resumes = past?.began ?? null;
-	return ok(groupPlanOf({
+	const resumes = previousRun?.began ?? null;
+	return ok(buildGroupPlan({
 		action,
 		members,
-		notes: groupNotes({
+		notes: buildGroupNotes({
 			action,
 			members,
 			dependencies,
 			absent,
-			past,
+			past: previousRun,
 			withDependents: input.withDependents,
-			journal,
+			journal: journalError,
 		}),
 		resumes,
-		place: session.place.context ?? session.place.server ?? 'no context',
+		location: session.location.context ?? session.location.server ?? 'no context',
 	}));
 }

@@ -1,34 +1,34 @@
-import {noSurroundings} from '../core/drift/fold.ts';
-import {methodOf, revisionOf, type RollbackFacts} from '../core/plan/facts.ts';
+import {emptyDriftClusterContext} from '../core/drift/fold.ts';
+import {getRollbackApplyMethod, findStoredRevision, type RollbackFacts} from '../core/plan/facts.ts';
 import {isRollbackHook} from '../core/plan/hooks.ts';
-import {rehearseObjects} from '../core/plan/rehearsal/rehearse-objects.ts';
-import {changesOf, rollbackPlanOf} from '../core/plan/rollback-plan.ts';
+import {planRollbackResources} from '../core/plan/rehearsal/rehearse-objects.ts';
+import {compareRollbackManifests, assembleRollbackPlan} from '../core/plan/rollback-plan.ts';
 import type {PlannedObject, RollbackPlan} from '../core/plan/types.ts';
-import {policyFor} from '../core/policy/policy-for.ts';
+import {resolvePolicy} from '../core/policy/policy-for.ts';
 import type {PolicyFlags} from '../core/policy/policy.ts';
-import {known, notAsked, unreadable} from '../core/problem/known.ts';
+import {toKnown, notRequested, toUnknown} from '../core/problem/known.ts';
 import {fail} from '../core/problem/problem.ts';
 import type {Release} from '../core/record/types.ts';
 import {recommendRevision} from '../core/runbook/recommend.ts';
-import {counted} from '../core/text/plural.ts';
+import {formatCount} from '../core/text/plural.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
-import {autoscalersOf} from './drift/read-neighbours.ts';
-import {findHelm} from './helm-run/find-helm.ts';
-import {readDenied, type Touched} from './helm-run/read-denied.ts';
-import {identify} from './identify.ts';
-import {lookOnce} from './look-once.ts';
-import type {Look} from './look.ts';
-import {doing, inside, type Progress} from './progress.ts';
+import type {AsyncTask} from '../ports/step.ts';
+import {indexAutoscalers} from './drift/read-neighbours.ts';
+import {findHelmForPlan} from './helm-run/find-helm.ts';
+import {findMissingHelmPermissions, type ResourceOperation} from './helm-run/read-denied.ts';
+import {identifyCluster} from './identify.ts';
+import {createCachedSession} from './look-once.ts';
+import type {CachedSession} from './look.ts';
+import {createProgressStep, forwardProgress, type ProgressStep} from './progress.ts';
 import {readHookDocuments} from './read-documents.ts';
-import {rehearsed} from './rehearsed.ts';
-import {readHookObjects} from './rollback/read-hook-objects.ts';
-import {readLive} from './rollback/read-live.ts';
-import {readRunning} from './rollback/read-running.ts';
-import {tryWrites} from './rollback/try-writes.ts';
-import {readFacts} from './triage-release.ts';
+import {finishPlanning} from './rehearsed.ts';
+import {readExistingHookResources} from './rollback/read-hook-objects.ts';
+import {readResourcesByAddress} from './rollback/read-live.ts';
+import {readRunningImages} from './rollback/read-running.ts';
+import {dryRunResources} from './rollback/try-writes.ts';
+import {collectReleaseFacts} from './triage-release.ts';
 
-export type RehearsalInput = {
+export type RollbackInput = {
 	/** Null means the current namespace. */
 	readonly namespace: string | null;
 	readonly name: string;
@@ -40,54 +40,54 @@ export type RehearsalInput = {
 	readonly flags: PolicyFlags;
 };
 
-type Manifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
+type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
 
-const readManifests = async ({documents}: Look, current: Release | null, target: Release | null, signal: AbortSignal): Promise<Manifests> => {
-	const run = (target?.hooks ?? []).filter(hook => isRollbackHook(hook));
+const readRollbackManifests = async ({documents}: CachedSession, current: Release | null, target: Release | null, signal: AbortSignal): Promise<RollbackManifests> => {
+	const rollbackHooks = (target?.hooks ?? []).filter(hook => isRollbackHook(hook));
 	return {
 		current: await documents(current?.manifest ?? '', signal),
 		target: await documents(target?.manifest ?? '', signal),
-		hooks: await readHookDocuments(run, signal),
+		hooks: await readHookDocuments(rollbackHooks, signal),
 	};
 };
 
-type Begun = Omit<RollbackFacts, keyof Manifests | 'served' | 'live' | 'tried' | 'hookObjects' | 'denied' | 'surroundings' | 'running'>;
+type BaseRollbackFacts = Omit<RollbackFacts, keyof RollbackManifests | 'served' | 'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'>;
 
-const nothingSeen: Pick<RollbackFacts, 'live' | 'tried' | 'hookObjects' | 'denied' | 'surroundings' | 'running'> = {
+const emptyRollbackClusterFacts: Pick<RollbackFacts, 'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'> = {
 	live: new Map(),
-	tried: new Map(),
+	dryRunResult: new Map(),
 	hookObjects: new Map(),
 	denied: [],
-	surroundings: noSurroundings,
-	running: notAsked,
+	clusterContext: emptyDriftClusterContext,
+	running: notRequested,
 };
 
 /**
  * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
  * namespace.
  */
-async function * gather(look: Look, facts: Begun, signal: AbortSignal): AsyncGenerator<Progress, RollbackFacts, void> {
-	const {cluster, redactor, world} = look;
+async function * collectRollbackFacts(cachedSession: CachedSession, facts: BaseRollbackFacts, signal: AbortSignal): AsyncGenerator<ProgressStep, RollbackFacts, void> {
+	const {cluster, redactor, backend} = cachedSession;
 	const {history, to} = facts;
-	yield doing('reading the manifests');
-	const current = revisionOf(history, history.believed.last)?.record.decoded?.release ?? null;
-	const target = revisionOf(history, to)?.record.decoded?.release ?? null;
-	const manifests = await readManifests(look, current, target, signal);
+	yield createProgressStep('reading the manifests');
+	const current = findStoredRevision(history, history.believed.last)?.record.decoded?.release ?? null;
+	const target = findStoredRevision(history, to)?.record.decoded?.release ?? null;
+	const manifests = await readRollbackManifests(cachedSession, current, target, signal);
 	if (cluster === null) {
-		return {...facts, ...manifests, ...nothingSeen, served: notAsked};
+		return {...facts, ...manifests, ...emptyRollbackClusterFacts, served: notRequested};
 	}
 
-	yield doing('discovering API resources');
+	yield createProgressStep('discovering API resources');
 	const discovery = await cluster.discover(signal);
-	const served: RollbackFacts['served'] = discovery.ok ? known(discovery.value) : unreadable(discovery.problem);
-	const {created, changed, same, dropped} = changesOf({...manifests, served, cluster: facts.cluster});
+	const served: RollbackFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
+	const {created, changed, same, dropped} = compareRollbackManifests({...manifests, served, cluster: facts.cluster});
 	const objects = [...created, ...changed, ...same, ...dropped];
-	yield doing(`reading ${counted(objects.length, 'live resource')}`);
+	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
 	const {namespace} = facts.cluster;
-	const begun = {...facts, ...manifests, served};
+	const partialFacts = {...facts, ...manifests, served};
 	const [live, hookObjects, autoscalers, running] = await Promise.all([
-		readLive(objects, cluster, redactor, signal),
-		world === 'folder' ? nothingSeen.hookObjects : readHookObjects(cluster, begun, redactor, signal),
+		readResourcesByAddress(objects, cluster, redactor, signal),
+		backend === 'folder' ? emptyRollbackClusterFacts.hookObjects : readExistingHookResources(cluster, partialFacts, redactor, signal),
 		cluster.list({
 			apiVersion: 'autoscaling/v2',
 			kind: 'HorizontalPodAutoscaler',
@@ -96,23 +96,23 @@ async function * gather(look: Look, facts: Begun, signal: AbortSignal): AsyncGen
 			fieldSelector: null,
 			limit: null,
 		}, signal),
-		world === 'folder' ? notAsked : readRunning(cluster, namespace, signal),
+		backend === 'folder' ? notRequested : readRunningImages(cluster, namespace, signal),
 	]);
 	return {
-		...begun,
-		...nothingSeen,
+		...partialFacts,
+		...emptyRollbackClusterFacts,
 		live,
 		hookObjects,
-		surroundings: autoscalers.ok ? autoscalersOf(autoscalers.value) : noSurroundings,
+		clusterContext: autoscalers.ok ? indexAutoscalers(autoscalers.value) : emptyDriftClusterContext,
 		running,
 	};
 }
 
 /** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
-const attempts = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] => objects.filter(({wanted, change}) => wanted !== null && (methodOf(facts) === 'ssa' || change !== 'same'));
+const selectDryRunResources = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] => objects.filter(({wanted: desired, change}) => desired !== null && (getRollbackApplyMethod(facts) === 'ssa' || change !== 'same'));
 
 /** Lists creations and deletions. Patches are omitted because the dry runs already check that permission. */
-const touchedBy = (objects: readonly PlannedObject[]): readonly Touched[] => objects.flatMap(({address, apiVersion, kind, change}) => change === 'create' || change === 'delete'
+const listRollbackOperations = (objects: readonly PlannedObject[]): readonly ResourceOperation[] => objects.flatMap(({address, apiVersion, kind, change}) => change === 'create' || change === 'delete'
 	? [{
 		address,
 		apiVersion,
@@ -125,24 +125,24 @@ const touchedBy = (objects: readonly PlannedObject[]): readonly Touched[] => obj
  * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
  * Returns null if aborted.
  */
-async function * plan({cluster, world}: Session, facts: RollbackFacts, signal: AbortSignal): AsyncGenerator<Progress, RollbackPlan | null, void> {
-	const changes = changesOf(facts);
-	yield doing('comparing with live resources');
-	const first = rehearseObjects(facts, changes);
-	if (cluster === null || world === 'folder') {
-		return rollbackPlanOf(facts, changes, first);
+async function * runRollbackPreflight({cluster, backend}: Session, facts: RollbackFacts, signal: AbortSignal): AsyncGenerator<ProgressStep, RollbackPlan | null, void> {
+	const changes = compareRollbackManifests(facts);
+	yield createProgressStep('comparing with live resources');
+	const predicted = planRollbackResources(facts, changes);
+	if (cluster === null || backend === 'folder') {
+		return assembleRollbackPlan(facts, changes, predicted);
 	}
 
-	yield doing('checking permissions');
-	const denied = await readDenied(cluster, {
-		objects: touchedBy(first),
+	yield createProgressStep('checking permissions');
+	const denied = await findMissingHelmPermissions(cluster, {
+		objects: listRollbackOperations(predicted),
 		records: ['create', 'update'],
 		driver: facts.release.driver,
 		namespace: facts.cluster.namespace,
 	}, facts.served, signal);
-	const asked = {...facts, denied, tried: yield * tryWrites(cluster, attempts(first, facts), signal)};
-	const second = rehearseObjects(asked, changes);
-	return signal.aborted ? null : rollbackPlanOf(asked, changes, second);
+	const preflightFacts = {...facts, denied, dryRunResult: yield * dryRunResources(cluster, selectDryRunResources(predicted, facts), signal)};
+	const verified = planRollbackResources(preflightFacts, changes);
+	return signal.aborted ? null : assembleRollbackPlan(preflightFacts, changes, verified);
 }
 
 /**
@@ -151,54 +151,54 @@ async function * plan({cluster, world}: Session, facts: RollbackFacts, signal: A
  * and 4.3.1).
  * Errors: read errors, `interrupted`, and `plan-stopped` if no revision was specified and none can be recommended.
  */
-export async function * rehearseRollback(session: Session, {namespace, name, to, acknowledge, flags}: RehearsalInput, signal: AbortSignal): Steps<RollbackPlan> {
+export async function * planRollback(session: Session, {namespace, name, to, acknowledge, flags}: RollbackInput, signal: AbortSignal): AsyncTask<RollbackPlan> {
 	// Share cached reads so that the diagnosis and the plan see the same cluster state.
-	const look = lookOnce(session);
-	const read = yield * inside(readFacts(session, {namespace, name, live: true}, signal, look));
+	const cachedSession = createCachedSession(session);
+	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession));
 	if (!read.ok) {
 		return read;
 	}
 
-	const {history, serverTime, facts: judged} = read.value;
+	const {history, serverTime, facts: triageFacts} = read.value;
 	if (history.revisions.length === 0) {
-		return fail('not-found', `Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${history.release.namespace ?? session.place.namespace}/${name}\` for recovery options.`);
+		return fail('not-found', `Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${history.release.namespace ?? session.location.namespace}/${name}\` for recovery options.`);
 	}
 
-	const recommendation = to === null ? recommendRevision(history, judged.apis) : null;
-	const chosen = to ?? recommendation?.revision ?? null;
-	if (chosen === null) {
+	const recommendation = to === null ? recommendRevision(history, triageFacts.apis) : null;
+	const targetRevision = to ?? recommendation?.revision ?? null;
+	if (targetRevision === null) {
 		return fail('plan-stopped', `Cannot recommend a rollback target for ${name}: ${recommendation?.why ?? 'no revisions found'}.`, 'Specify the revision to roll back to. Run `helm-triage history` to list revisions.');
 	}
 
 	const {release} = history;
-	const {world, readOnly, clientDead, staleAfter, place} = session;
-	yield doing('identifying the cluster');
-	const cluster = await identify(session, release.namespace ?? place.namespace, signal);
+	const {backend, readOnly, clientDead, staleAfter, location} = session;
+	yield createProgressStep('identifying the cluster');
+	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
 	}
 
-	const facts = yield * gather(look, {
+	const facts = yield * collectRollbackFacts(cachedSession, {
 		release,
 		history,
-		lock: judged.lock,
+		lock: triageFacts.lock,
 		clientDead,
 		now: serverTime,
 		staleAfter,
-		to: chosen,
+		to: targetRevision,
 		recommendation,
-		owners: judged.owners,
-		...await findHelm(look, signal),
+		owners: triageFacts.owners,
+		...await findHelmForPlan(cachedSession, signal),
 		cluster: cluster.value,
-		helmFlags: place.helmFlags,
+		helmFlags: location.helmFlags,
 		acknowledge,
-		policy: policyFor('rollback', {
-			context: cluster.value.context, namespace: cluster.value.namespace, name: release.name, isOwned: judged.owners.length > 0,
+		policy: resolvePolicy('rollback', {
+			context: cluster.value.context, namespace: cluster.value.namespace, name: release.name, isOwned: triageFacts.owners.length > 0,
 		}, session.config.policies, flags),
 		policies: session.config.policies,
 		protection: session.config.protection,
-		world,
+		backend,
 		readOnly,
 	}, signal);
-	return rehearsed(yield * plan(session, facts, signal), signal);
+	return finishPlanning(yield * runRollbackPreflight(session, facts, signal), signal);
 }

@@ -1,84 +1,84 @@
-import {dependentsOf} from '../core/group/dependencies.ts';
-import {bringBackPlan} from '../core/plan/uninstall/bring-back.ts';
+import {findTransitiveDependents} from '../core/group/dependencies.ts';
+import {buildCancelUninstallPlan} from '../core/plan/uninstall/bring-back.ts';
 import type {UninstallFacts} from '../core/plan/uninstall/facts.ts';
-import type {BringBackPlan, UninstallPlan} from '../core/plan/uninstall/types.ts';
-import {uninstallPlan} from '../core/plan/uninstall/uninstall-plan.ts';
-import {policyFor} from '../core/policy/policy-for.ts';
+import type {CancelUninstallPlan, UninstallPlan} from '../core/plan/uninstall/types.ts';
+import {buildUninstallPlan} from '../core/plan/uninstall/uninstall-plan.ts';
+import {resolvePolicy} from '../core/policy/policy-for.ts';
 import type {PolicyFlags} from '../core/policy/policy.ts';
-import {notAsked} from '../core/problem/known.ts';
+import {notRequested} from '../core/problem/known.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
+import type {AsyncTask} from '../ports/step.ts';
 import type {ReleaseQuery} from './find-release.ts';
-import {findHelm} from './helm-run/find-helm.ts';
-import {identify} from './identify.ts';
-import {lookOnce} from './look-once.ts';
-import {doing, inside, type Progress} from './progress.ts';
-import {rehearsed} from './rehearsed.ts';
-import {readFacts} from './triage-release.ts';
-import {lookForDependents} from './uninstall/dependents.ts';
-import {gather} from './uninstall/gather.ts';
-import {withRights} from './writes/with-rights.ts';
+import {findHelmForPlan} from './helm-run/find-helm.ts';
+import {identifyCluster} from './identify.ts';
+import {createCachedSession} from './look-once.ts';
+import {createProgressStep, forwardProgress, type ProgressStep} from './progress.ts';
+import {finishPlanning} from './rehearsed.ts';
+import {collectReleaseFacts} from './triage-release.ts';
+import {findInstalledDependents} from './uninstall/dependents.ts';
+import {collectUninstallFacts} from './uninstall/gather.ts';
+import {addPermissionBlockers} from './writes/with-rights.ts';
 
 export type UninstallInput = ReleaseQuery & {
 	/** Keeps the release records and marks the latest one `uninstalled`. */
 	readonly keepHistory: boolean;
 	/** Releases uninstalled in the same group, as `NAMESPACE/NAME`. */
-	readonly alongside?: readonly string[];
+	readonly groupMembers?: readonly string[];
 	/** Blocker codes that the user acknowledged. */
 	readonly acknowledge: readonly string[];
 	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
 };
 
-type BringBackInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
+type CancelUninstallInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
 
 /** Reads the release's history, lock state and owners, and everything that an uninstall would affect. */
-async function * readUninstall(session: Session, input: UninstallInput, signal: AbortSignal): AsyncGenerator<Progress, Result<UninstallFacts>, void> {
-	const {namespace, name, keepHistory, alongside = [], acknowledge, flags} = input;
-	const look = lookOnce(session);
-	const read = yield * inside(readFacts(session, {namespace, name, live: true}, signal, look));
+async function * readUninstallFacts(session: Session, input: UninstallInput, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<UninstallFacts>, void> {
+	const {namespace, name, keepHistory, groupMembers: groupReleases = [], acknowledge, flags} = input;
+	const cachedSession = createCachedSession(session);
+	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession));
 	if (!read.ok) {
 		return read;
 	}
 
-	const {history, serverTime, facts: judged} = read.value;
+	const {history, serverTime, facts: triageFacts} = read.value;
 	const {release} = history;
 	if (history.revisions.length === 0) {
-		return fail('not-found', `Cannot uninstall ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${release.namespace ?? session.place.namespace}/${name}\` for recovery options.`);
+		return fail('not-found', `Cannot uninstall ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${release.namespace ?? session.location.namespace}/${name}\` for recovery options.`);
 	}
 
-	const {world, readOnly, clientDead, staleAfter, place, config} = session;
-	yield doing('identifying the cluster');
-	const cluster = await identify(session, release.namespace ?? place.namespace, signal);
+	const {backend, readOnly, clientDead, staleAfter, location, config} = session;
+	yield createProgressStep('identifying the cluster');
+	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
 	}
 
-	const needing = dependentsOf(`${cluster.value.namespace}/${release.name}`, config.dependencies).difference(new Set(alongside));
-	return ok(yield * gather(look, {
+	const dependentNames = findTransitiveDependents(`${cluster.value.namespace}/${release.name}`, config.dependencies).difference(new Set(groupReleases));
+	return ok(yield * collectUninstallFacts(cachedSession, {
 		history,
-		lock: judged.lock,
+		lock: triageFacts.lock,
 		clientDead,
 		now: serverTime,
 		staleAfter,
-		owners: judged.owners,
-		...await findHelm(look, signal),
+		owners: triageFacts.owners,
+		...await findHelmForPlan(cachedSession, signal),
 		cluster: cluster.value,
-		helmFlags: place.helmFlags,
-		home: judged.surroundings.known ? judged.surroundings.value.namespace : notAsked,
+		helmFlags: location.helmFlags,
+		home: triageFacts.clusterContext.known ? triageFacts.clusterContext.value.namespace : notRequested,
 		keepHistory,
-		dependents: await lookForDependents(session, [...needing].toSorted(), signal),
+		dependents: await findInstalledDependents(session, [...dependentNames].toSorted(), signal),
 		acknowledge,
-		policy: policyFor('uninstall', {
+		policy: resolvePolicy('uninstall', {
 			context: cluster.value.context,
 			namespace: cluster.value.namespace,
 			name: release.name,
-			isOwned: judged.owners.length > 0,
+			isOwned: triageFacts.owners.length > 0,
 		}, config.policies, flags),
 		policies: config.policies,
 		protection: config.protection,
-		world,
+		backend,
 		readOnly,
 	}, signal));
 }
@@ -88,16 +88,16 @@ async function * readUninstall(session: Session, input: UninstallInput, signal: 
  * `helm uninstall --dry-run` is not used because it does not inspect live resources.
  * Errors: read errors, `not-found` if the release has no records, `interrupted`.
  */
-export async function * rehearseUninstall(session: Session, input: UninstallInput, signal: AbortSignal): Steps<UninstallPlan> {
-	const read = yield * readUninstall(session, input, signal);
-	return read.ok ? rehearsed(uninstallPlan(read.value), signal) : read;
+export async function * planUninstall(session: Session, input: UninstallInput, signal: AbortSignal): AsyncTask<UninstallPlan> {
+	const read = yield * readUninstallFacts(session, input, signal);
+	return read.ok ? finishPlanning(buildUninstallPlan(read.value), signal) : read;
 }
 
 /**
  * Plans reverting an incomplete uninstall, which requires that all resources still exist. Makes no changes. Errors: see
  * `planUninstall`.
  */
-export async function * rehearseBringBack(session: Session, input: BringBackInput, signal: AbortSignal): Steps<BringBackPlan> {
-	const read = yield * readUninstall(session, {...input, keepHistory: false, flags: {}}, signal);
-	return read.ok ? rehearsed(await withRights(session, bringBackPlan(read.value), denied => bringBackPlan(read.value, denied), signal), signal) : read;
+export async function * planCancelUninstall(session: Session, input: CancelUninstallInput, signal: AbortSignal): AsyncTask<CancelUninstallPlan> {
+	const read = yield * readUninstallFacts(session, {...input, keepHistory: false, flags: {}}, signal);
+	return read.ok ? finishPlanning(await addPermissionBlockers(session, buildCancelUninstallPlan(read.value), denied => buildCancelUninstallPlan(read.value, denied), signal), signal) : read;
 }

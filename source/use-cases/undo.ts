@@ -1,33 +1,33 @@
-import type {LedgerRecord, ReleaseReference} from '../core/ledger/types.ts';
-import {acknowledgedCodes} from '../core/plan/reasons.ts';
-import {readSaved, type Backup} from '../core/plan/undo/saved-records.ts';
-import {undoPlan, type UndoFacts, type UndoPlan} from '../core/plan/undo/undo-plan.ts';
+import type {ReleaseRecord, ReleaseReference} from '../core/ledger/types.ts';
+import {getAcknowledgedCodes} from '../core/plan/reasons.ts';
+import {parseBackup, type Backup} from '../core/plan/undo/saved-records.ts';
+import {buildUndoPlan, type UndoFacts, type UndoPlan} from '../core/plan/undo/undo-plan.ts';
 import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
-import {recordNameIn} from '../core/plan/writes/record-address.ts';
+import {getPatchRecordName} from '../core/plan/writes/record-address.ts';
 import {fail, ok, type Result} from '../core/problem/problem.ts';
 import type {Session} from '../ports/session.ts';
-import type {Steps} from '../ports/step.ts';
-import {decodeSaved} from './decode-saved.ts';
+import type {AsyncTask} from '../ports/step.ts';
+import {decodeBackupRecords} from './decode-saved.ts';
 import {executeWrites} from './execute-writes.ts';
-import {identify} from './identify.ts';
-import {loadHistoryOrNone} from './load-history.ts';
-import {doing} from './progress.ts';
-import {rehearsed} from './rehearsed.ts';
-import {readLive} from './rollback/read-live.ts';
-import {withRights} from './writes/with-rights.ts';
+import {identifyCluster} from './identify.ts';
+import {loadHistoryOrEmpty} from './load-history.ts';
+import {createProgressStep} from './progress.ts';
+import {finishPlanning} from './rehearsed.ts';
+import {readResourcesByAddress} from './rollback/read-live.ts';
+import {addPermissionBlockers} from './writes/with-rights.ts';
 import type {WriteSource} from './writes/write-source.ts';
 
 type UndoInput = {readonly id: string; readonly acknowledge: readonly string[]};
 
-type ReadBackup = {readonly backup: Backup; readonly records: readonly LedgerRecord[]};
+type DecodedBackup = {readonly backup: Backup; readonly records: readonly ReleaseRecord[]};
 
-const readBackup = async (session: Session, id: string): Promise<Result<ReadBackup>> => {
+const readDecodedBackup = async (session: Session, id: string): Promise<Result<DecodedBackup>> => {
 	const read = await session.files.readBackup(id);
-	const saved = read.ok ? readSaved(id, read.value) : read;
-	return saved.ok ? ok({backup: saved.value, records: decodeSaved(session, saved.value)}) : saved;
+	const saved = read.ok ? parseBackup(id, read.value) : read;
+	return saved.ok ? ok({backup: saved.value, records: decodeBackupRecords(session, saved.value)}) : saved;
 };
 
-const releaseOf = ({release: {namespace, name, driver}}: Backup['plan']): ReleaseReference => ({
+const getBackupRelease = ({release: {namespace, name, driver}}: Backup['plan']): ReleaseReference => ({
 	namespace,
 	name,
 	revision: null,
@@ -35,29 +35,29 @@ const releaseOf = ({release: {namespace, name, driver}}: Backup['plan']): Releas
 });
 
 /** Reads the current state of the resources that the backed-up action modified. */
-const liveNow = async ({cluster, redactor}: Session, {plan: {writes}}: Backup, signal: AbortSignal): Promise<UndoFacts['live']> => {
+const readUndoTargets = async ({cluster, redactor}: Session, {plan: {writes}}: Backup, signal: AbortSignal): Promise<UndoFacts['live']> => {
 	const targets = new Map(writes.flatMap(patch => patch.subject === 'object' ? [[patch.object, {...patch.target, address: patch.object}] as const] : [])).values().toArray();
-	return cluster === null || targets.length === 0 ? new Map() : readLive(targets, cluster, redactor, signal);
+	return cluster === null || targets.length === 0 ? new Map() : readResourcesByAddress(targets, cluster, redactor, signal);
 };
 
 /**
  * Plans reverting the changes that an action made to release records and resources, using its backup. Makes no changes.
  * Errors: `not-found` for an unknown backup, `input-unreadable` for an incomplete one, and read errors.
  */
-export async function * rehearseUndo(session: Session, {id, acknowledge}: UndoInput, signal: AbortSignal): Steps<UndoPlan> {
-	const read = await readBackup(session, id);
+export async function * planUndo(session: Session, {id, acknowledge}: UndoInput, signal: AbortSignal): AsyncTask<UndoPlan> {
+	const read = await readDecodedBackup(session, id);
 	if (!read.ok) {
 		return read;
 	}
 
 	const {backup, records} = read.value;
-	const history = yield * loadHistoryOrNone(session, releaseOf(backup.plan), signal);
+	const history = yield * loadHistoryOrEmpty(session, getBackupRelease(backup.plan), signal);
 	if (!history.ok) {
 		return history;
 	}
 
-	yield doing('identifying the cluster');
-	const cluster = await identify(session, backup.plan.release.namespace, signal);
+	yield createProgressStep('identifying the cluster');
+	const cluster = await identifyCluster(session, backup.plan.release.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
 	}
@@ -66,26 +66,26 @@ export async function * rehearseUndo(session: Session, {id, acknowledge}: UndoIn
 		const release = decoded?.release ?? null;
 		return release === null ? [] : [[object.name, release.json] as const];
 	}));
-	const {config: {protection}, world, readOnly} = session;
+	const {config: {protection}, backend, readOnly} = session;
 	const facts: UndoFacts = {
 		backup,
 		bodies,
-		live: await liveNow(session, backup, signal),
+		live: await readUndoTargets(session, backup, signal),
 		denied: [],
 		history: history.value,
 		cluster: cluster.value,
 		protection,
 		acknowledge,
-		world,
+		backend,
 		readOnly,
 	};
-	return rehearsed(await withRights(session, undoPlan(facts), denied => undoPlan({...facts, denied}), signal), signal);
+	return finishPlanning(await addPermissionBlockers(session, buildUndoPlan(facts), denied => buildUndoPlan({...facts, denied}), signal), signal);
 }
 
 /** Restores the backed-up release records byte for byte. */
-const savedContent = ({records}: Backup): WriteSource => {
+const createBackupWriteSource = ({records}: Backup): WriteSource => {
 	const find = (object: string): Result<Backup['records'][number]> => {
-		const saved = records.find(record => record.object.name === recordNameIn({object}));
+		const saved = records.find(record => record.object.name === getPatchRecordName({object}));
 		return saved === undefined ? fail('input-unreadable', `The backup does not contain release record ${object}.`) : ok(saved);
 	};
 
@@ -103,12 +103,12 @@ const savedContent = ({records}: Backup): WriteSource => {
 	};
 };
 
-export async function * executeUndo(session: Session, {id, plan}: {readonly id: string; readonly plan: UndoPlan}, signal: AbortSignal): Steps<WriteOutcome> {
-	const read = await readBackup(session, id);
+export async function * executeUndo(session: Session, {id, plan}: {readonly id: string; readonly plan: UndoPlan}, signal: AbortSignal): AsyncTask<WriteOutcome> {
+	const read = await readDecodedBackup(session, id);
 	if (!read.ok) {
 		return read;
 	}
 
-	const acknowledge = acknowledgedCodes(plan);
-	return yield * executeWrites(session, {plan, again: again => rehearseUndo(session, {id, acknowledge}, again), source: savedContent(read.value.backup)}, signal);
+	const acknowledge = getAcknowledgedCodes(plan);
+	return yield * executeWrites(session, {plan, replan: replanSignal => planUndo(session, {id, acknowledge}, replanSignal), source: createBackupWriteSource(read.value.backup)}, signal);
 }

@@ -1,13 +1,13 @@
-import {tidy} from '../core/health/words.ts';
-import type {Problem} from '../core/problem/problem.ts';
+import {normalizeStatusMessage} from '../core/health/words.ts';
+import type {AppError} from '../core/problem/problem.ts';
 
 /** `what` describes the failed read. `verb` is the missing RBAC permission, if that was the cause. */
-export type Unread = {readonly what: string; readonly verb: string | null};
+export type ReadFailure = {readonly what: string; readonly verb: string | null};
 
 /** Names the missing permission for a `forbidden` error, and quotes the error message otherwise. */
-export const unreadBecause = (what: string, verb: string, {code, message}: Problem): Unread => code === 'forbidden'
-	? {what: `${what}: no permission to ${verb}`, verb}
-	: {what: `${what}: ${tidy(message)}`, verb: null};
+export const toReadFailure = (subject: string, verb: string, {code, message}: AppError): ReadFailure => code === 'forbidden'
+	? {what: `${subject}: no permission to ${verb}`, verb}
+	: {what: `${subject}: ${normalizeStatusMessage(message)}`, verb: null};
 
 /** Like `toReadFailure`, but always quotes the error message. */
-export const unreadFor = (what: string, verb: string, {code, message}: Problem): Unread => ({what: `${what}: ${message}`, verb: code === 'forbidden' ? verb : null});
+export const toVerbatimReadFailure = (subject: string, verb: string, {code, message}: AppError): ReadFailure => ({what: `${subject}: ${message}`, verb: code === 'forbidden' ? verb : null});

@@ -2,18 +2,18 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
-import {adoptCommand, quoteCommand, repairCommand, takeAwayCommand, unlockCommand} from '../../source/core/command/command.ts';
-import {drained} from '../../source/use-cases/progress.ts';
+import {buildAdoptCommand, quoteCommand, buildRepairCommand, buildTriageUninstallCommand, buildUnlockCommand} from '../../source/core/command/command.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {demoSession} from '../drive/demo-session.ts';
 
 const release = {namespace: 'payments', name: 'api'};
 
-const place = {release: 'api', namespace: 'payments', ownFlags: ['--context=prod eu']};
+const place = {release: 'api', namespace: 'payments', connectionFlags: ['--context=prod eu']};
 
 describe('the request for a suggested command', () => {
 	it.each(['failed', 'deployed', 'aside'] as const)('is the way that ends a lock: %s', way => {
-		expect(parseSuggestedCommand(quoteCommand(unlockCommand({...place, way})), release)).toEqual({kind: 'unlock', way});
+		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...place, strategy: way})), release)).toEqual({kind: 'unlock', strategy: way});
 	});
 
 	it.each([
@@ -22,7 +22,7 @@ describe('the request for a suggested command', () => {
 		[['--no-hooks'], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {noHooks: true}}],
 		[['--bring-back'], {kind: 'uninstall', keepHistory: false, bringBack: true, flags: {}}],
 	] as const)('is an uninstall with its flags: %j', (more, goal) => {
-		expect(parseSuggestedCommand(takeAwayCommand({...place, more}), release)).toEqual(goal);
+		expect(parseSuggestedCommand(buildTriageUninstallCommand({...place, more}), release)).toEqual(goal);
 	});
 
 	it.each([
@@ -33,7 +33,7 @@ describe('the request for a suggested command', () => {
 		['aside', ['--record=sh.helm.release.v1.api.v3'], {record: 'sh.helm.release.v1.api.v3'}],
 		['prune', ['--keep=10'], {limit: 10}],
 	] as const)('is a repair with what it needs to know: %s %j', (fix, more, choice) => {
-		expect(parseSuggestedCommand(quoteCommand(repairCommand({...place, fix, more})), release)).toEqual({
+		expect(parseSuggestedCommand(quoteCommand(buildRepairCommand({...place, fix, more})), release)).toEqual({
 			kind: 'repair', choice: {
 				fix, record: null, believe: null, inPlace: false, limit: null, objects: [], finalizer: null, ...choice,
 			},
@@ -45,14 +45,14 @@ describe('the request for a suggested command', () => {
 		[['--keep'], {direction: 'adopt', keep: true}],
 		[['--let-go'], {direction: 'let-go', keep: false}],
 	] as const)('is an adoption of the objects that it names: %j', (flags, choice) => {
-		expect(parseSuggestedCommand(quoteCommand(adoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]})), release)).toEqual({kind: 'adopt', manifest: null, log: null, objects: ['ConfigMap/a', 'Deployment.apps/payments/b'], ...choice});
+		expect(parseSuggestedCommand(quoteCommand(buildAdoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]})), release)).toEqual({kind: 'adopt', manifest: null, log: null, objects: ['ConfigMap/a', 'Deployment.apps/payments/b'], ...choice});
 	});
 
 	it('is none for what is about another release', () => {
-		const command = unlockCommand({...place, way: 'failed'});
+		const command = buildUnlockCommand({...place, strategy: 'failed'});
 		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
-		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({kind: 'unlock', way: 'failed'});
+		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({kind: 'unlock', strategy: 'failed'});
 	});
 
 	it.each([
@@ -82,7 +82,7 @@ describe('a way out of a recorded incident', () => {
 		const [first] = memory.records.all();
 		const names = new Set(memory.records.all().map(({object: {labels}}) => labels['name'] ?? labels['NAME'] ?? ''));
 		for (const called of names) {
-			const judged = await drained(triageRelease(session, {namespace: first!.object.namespace, name: called, live: true}, new AbortController().signal));
+			const judged = await drainSteps(triageRelease(session, {namespace: first!.object.namespace, name: called, live: true}, new AbortController().signal));
 			const ours = judged.ok ? judged.value.triage.findings.flatMap(({options}) => options).flatMap(({id, command}) => command?.startsWith('helm-triage ') === true ? [{id, command}] : []) : [];
 			expect(ours.filter(({command}) => parseSuggestedCommand(command, {namespace: first!.object.namespace, name: called}) === null)).toEqual([]);
 		}

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {describeHelmRun} from '../../source/actions/registry.ts';
-import {rollbackPlan} from '../../source/core/plan/rollback-plan.ts';
+import {buildRollbackPlan} from '../../source/core/plan/rollback-plan.ts';
 import {factsOf, historyOf} from '../core/plan/release.ts';
 import {planOf} from '../core/plan/uninstall/facts.ts';
 
@@ -8,7 +8,7 @@ const history = historyOf({revision: 1, status: 'superseded'}, {revision: 2, sta
 
 describe('what Helm is doing', () => {
 	it('is said with what an interruption leaves, by the action', () => {
-		const rollback = rollbackPlan(factsOf(history, 1));
+		const rollback = buildRollbackPlan(factsOf(history, 1));
 		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual(['Helm is rolling web back to 1', 'locked (pending-rollback)']);
 		const uninstall = planOf(history);
 		expect([describeHelmRun(uninstall).progress, describeHelmRun(uninstall).interruptedState]).toEqual(['Helm is uninstalling web', 'uninstalling, with a part of its objects gone']);

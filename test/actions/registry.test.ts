@@ -1,25 +1,25 @@
 import {beforeEach, describe, expect, it, onTestFinished} from 'vitest';
 import type {Action} from '../../source/actions/action.ts';
 import {listActions, registerAction} from '../../source/actions/registry.ts';
-import {actionCommands} from '../../source/cli/commands.ts';
-import {run} from '../../source/cli/run.ts';
-import {valued} from '../../source/core/command/flags.ts';
-import {acknowledgedCodes} from '../../source/core/plan/reasons.ts';
-import {backupOfAll} from '../../source/core/plan/shared-steps.ts';
+import {createActionCommands} from '../../source/cli/commands.ts';
+import {runCommandLine} from '../../source/cli/run.ts';
+import {defineValueFlag} from '../../source/core/command/flags.ts';
+import {getAcknowledgedCodes} from '../../source/core/plan/reasons.ts';
+import {createHistoryBackupStep} from '../../source/core/plan/shared-steps.ts';
 import type {RollbackPlan} from '../../source/core/plan/types.ts';
-import {planOfWrites} from '../../source/core/plan/writes/plan-of-writes.ts';
-import {statusPatch} from '../../source/core/plan/writes/record-patch.ts';
-import {writeStep} from '../../source/core/plan/writes/write-step.ts';
+import {buildWritePlan} from '../../source/core/plan/writes/plan-of-writes.ts';
+import {buildStatusPatch} from '../../source/core/plan/writes/record-patch.ts';
+import {createWriteStep} from '../../source/core/plan/writes/write-step.ts';
 import {ok} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {keyTable} from '../../source/tui/keys/table.ts';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
 import {executeWrites} from '../../source/use-cases/execute-writes.ts';
-import {identify} from '../../source/use-cases/identify.ts';
-import {inside} from '../../source/use-cases/progress.ts';
-import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
-import {readFacts} from '../../source/use-cases/triage-release.ts';
-import {plannedChanges} from '../../source/use-cases/writes/write-source.ts';
+import {identifyCluster} from '../../source/use-cases/identify.ts';
+import {forwardProgress} from '../../source/use-cases/progress.ts';
+import {planRollback} from '../../source/use-cases/rehearse-rollback.ts';
+import {collectReleaseFacts} from '../../source/use-cases/triage-release.ts';
+import {createPatchWriteSource} from '../../source/use-cases/writes/write-source.ts';
 import {sessionWith} from '../cli/command-line.ts';
 import {createHost} from '../cli/host.ts';
 import {oneWorld} from '../cli/one-world.ts';
@@ -33,33 +33,33 @@ const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
 	summary: 'Describe the deployed revision',
 	usage: ['annotate NAME --text TEXT'],
 	notes: [],
-	flags: [valued('text TEXT', 'text', 'the new description')],
+	flags: [defineValueFlag('text TEXT', 'text', 'the new description')],
 	key: {key: 'ctrl-t', label: 'annotate the revision', hint: 'annotate', opens: {kind: 'plan', request: {kind: 'annotate', text: 'Reviewed'}}},
 	parse: ({flags}) => ok({kind: 'annotate', text: flags.text('text') ?? 'Reviewed'}),
 	async * plan(session, {namespace, name, text, acknowledge}, signal) {
-		const read = yield * inside(readFacts(session, {namespace, name, live: false}, signal));
+		const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: false}, signal));
 		if (!read.ok) {
 			return read;
 		}
 
-		const cluster = await identify(session, namespace ?? session.place.namespace, signal);
+		const cluster = await identifyCluster(session, namespace ?? session.location.namespace, signal);
 		if (!cluster.ok) {
 			return cluster;
 		}
 
 		const {history} = read.value;
 		const deployed = history.revisions.find(({status}) => status === 'deployed');
-		return ok(planOfWrites('annotate', {...session, history, cluster: cluster.value, protection: session.config.protection, acknowledge}, {
+		return ok(buildWritePlan('annotate', {...session, history, cluster: cluster.value, protection: session.config.protection, acknowledge}, {
 			from: deployed?.revision ?? null,
-			stops: deployed === undefined ? [{code: 'target-missing', message: 'No revision is deployed.', object: null}] : [],
-			steps: deployed === undefined ? [] : [backupOfAll(history), writeStep(statusPatch(deployed, 'deployed', text), {title: 'set the description', effect: 'helm history shows it'})],
+			blockers: deployed === undefined ? [{code: 'target-missing', message: 'No revision is deployed.', object: null}] : [],
+			steps: deployed === undefined ? [] : [createHistoryBackupStep(history), createWriteStep(buildStatusPatch(deployed, 'deployed', text), {title: 'set the description', effect: 'helm history shows it'})],
 			notes: [],
 		}));
 	},
 	execute: (session, {plan, ...request}, signal) => executeWrites(session, {
 		plan,
-		again: again => annotate.plan(session, {...request, ...plan.release, acknowledge: acknowledgedCodes(plan)}, again),
-		source: plannedChanges(session.maxDecodedBytes),
+		replan: again => annotate.plan(session, {...request, ...plan.release, acknowledge: getAcknowledgedCodes(plan)}, again),
+		source: createPatchWriteSource(session.maxDecodedBytes),
 	}, signal),
 	describe: (_, {name}) => ({label: 'annotate', running: `Annotating ${name}`, notStarted: 'Not started', failed: 'Failed', done: `Annotated ${name}`}),
 	describePlan: ({from}) => ({title: `Annotate revision ${from}`, confirm: 'annotate it'}),
@@ -75,7 +75,7 @@ const reset: Action<{readonly kind: 'reset'}, RollbackPlan> = {
 	key: {key: 'ctrl-e', label: 'reset the release', hint: 'reset', opens: {kind: 'plan', request: {kind: 'reset'}}},
 	group: {verb: {base: 'reset', progressive: 'resetting', past: 'reset'}, flags: [], forMember: request => request, execute: executeRollback},
 	parse: () => ok({kind: 'reset'}),
-	plan: (session, input, signal) => rehearseRollback(session, {...input, to: 1, flags: {}}, signal),
+	plan: (session, input, signal) => planRollback(session, {...input, to: 1, flags: {}}, signal),
 	execute: executeRollback,
 	describe: () => ({label: 'reset', running: 'Resetting', notStarted: 'Not started', failed: 'Failed', done: 'Reset'}),
 	describePlan: () => ({title: 'Reset', confirm: 'reset it'}),
@@ -83,7 +83,7 @@ const reset: Action<{readonly kind: 'reset'}, RollbackPlan> = {
 
 const cli = async (session: Session, ...line: readonly string[]) => {
 	const {host, written} = createHost({});
-	const code = await run(line, host, oneWorld(options => sessionWith(session, options)), actionCommands());
+	const code = await runCommandLine(line, host, oneWorld(options => sessionWith(session, options)), createActionCommands());
 	return {code, ...written};
 };
 

@@ -1,20 +1,20 @@
 /** Facts for rows and triage: a history, an hour later by the server's clock, on a cluster with a Helm 4. */
-import type {HelmFound} from '../../source/core/helm/found.ts';
-import {judgeLock} from '../../source/core/ledger/judge-lock.ts';
+import type {HelmBinary} from '../../source/core/helm/found.ts';
+import {evaluateLock} from '../../source/core/ledger/judge-lock.ts';
 import type {History} from '../../source/core/ledger/types.ts';
-import {policiesFor} from '../../source/core/policy/policy-for.ts';
-import {noPolicies} from '../../source/core/policy/types.ts';
-import {known, notAsked} from '../../source/core/problem/known.ts';
-import {liveWhole} from '../../source/core/runbook/live-whole.ts';
-import {signsOf} from '../../source/core/runbook/lock-facts.ts';
+import {resolveAllPolicies} from '../../source/core/policy/policy-for.ts';
+import {emptyReleasePolicies} from '../../source/core/policy/types.ts';
+import {toKnown, notRequested} from '../../source/core/problem/known.ts';
+import {checkFullyApplied} from '../../source/core/runbook/live-whole.ts';
+import {getLockActivity} from '../../source/core/runbook/lock-facts.ts';
 import type {Facts} from '../../source/core/runbook/types.ts';
 import {start} from './record.ts';
 
-export const helm4: HelmFound = {
+export const helm4: HelmBinary = {
 	path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true,
 };
 
-export const helm3: HelmFound = {
+export const helm3: HelmBinary = {
 	path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true,
 };
 
@@ -31,32 +31,32 @@ export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput =
 		staleAfter: rest.staleAfter ?? 900,
 		clientDead: rest.clientDead ?? null,
 	};
-	const live = {drift: rest.drift ?? notAsked, health: rest.health ?? notAsked};
-	const client = {samples: rest.samples ?? notAsked, runners: rest.runners ?? notAsked, ownRun: rest.ownRun ?? notAsked};
+	const live = {drift: rest.drift ?? notRequested, health: rest.health ?? notRequested};
+	const client = {samples: rest.samples ?? notRequested, runners: rest.runners ?? notRequested, localRun: rest.localRun ?? notRequested};
 	return Object.freeze({
 		release: history.release,
 		history,
-		lock: judgeLock(history, {
-			...time, live: liveWhole(history, {...live, apis: rest.apis ?? notAsked}), signs: signsOf({
+		lock: evaluateLock(history, {
+			...time, live: checkFullyApplied(history, {...live, apis: rest.apis ?? notRequested}), signs: getLockActivity({
 				history, now: time.now, ...live, ...client,
 			}),
 		}),
 		owners: [],
-		helm: known(helm4),
+		helm: toKnown(helm4),
 		...live,
-		ownership: notAsked,
-		apis: notAsked,
-		rights: notAsked,
-		surroundings: notAsked,
-		remains: notAsked,
+		ownership: notRequested,
+		apis: notRequested,
+		permissions: notRequested,
+		clusterContext: notRequested,
+		leftovers: notRequested,
 		...client,
-		log: notAsked,
-		elsewhere: notAsked,
-		policies: policiesFor({
+		log: notRequested,
+		elsewhere: notRequested,
+		policies: resolveAllPolicies({
 			context: 'eu', namespace: 'shop', name: history.release.name, isOwned: false,
-		}, noPolicies),
+		}, emptyReleasePolicies),
 		target: {context: 'eu', namespace: 'shop', flags: []},
-		ownFlags: ['--context=eu'],
+		connectionFlags: ['--context=eu'],
 		...rest,
 		...time,
 	});

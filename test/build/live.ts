@@ -1,9 +1,9 @@
 /** Live facts for rows: objects of each revision in words, as if the cluster had been read. */
-import {matchScore} from '../../source/core/drift/match-score.ts';
-import {summarise} from '../../source/core/drift/summary.ts';
-import type {Change, ObjectDrift, ObjectState} from '../../source/core/drift/types.ts';
-import type {Health, HealthWord} from '../../source/core/health/types.ts';
-import {known} from '../../source/core/problem/known.ts';
+import {computeMatchScore} from '../../source/core/drift/match-score.ts';
+import {summarizeDrift} from '../../source/core/drift/summary.ts';
+import type {DriftChange, ObjectDrift, DriftState} from '../../source/core/drift/types.ts';
+import type {Health, HealthStatus} from '../../source/core/health/types.ts';
+import {toKnown} from '../../source/core/problem/known.ts';
 import type {Facts, LiveHook} from '../../source/core/runbook/types.ts';
 
 /** `equal`, `differs`, `missing`, `foreign`, `unknown` (may not be read), `unseen` (a folder holds none of its kind) or `unlisted`, with a word of health behind it (`equal failed`); ready where none is said. */
@@ -18,7 +18,7 @@ export const forbidden: Pick<Facts, 'drift' | 'health'> = {
 	health: {known: false, why: 'forbidden', verb: 'get deployments.apps'},
 };
 
-const healthOf = (status: HealthWord): Health => ({
+const healthOf = (status: HealthStatus): Health => ({
 	status,
 	reason: status === 'ready' ? null : '0 of 1 replicas are ready',
 	// `failed` has a pod in trouble, `progressing` none at all.
@@ -34,20 +34,20 @@ const healthOf = (status: HealthWord): Health => ({
 });
 
 /** A field that kubectl patch changed, with what the next upgrade does to it. */
-export const handEdit = (outcome: Change['next']['upgrade']['outcome']): Change => ({
+export const handEdit = (outcome: DriftChange['next']['upgrade']['outcome']): DriftChange => ({
 	path: ['data', 'mode'],
 	change: 'changed',
 	stored: 'blue',
 	live: 'by-hand',
 	blame: {
-		manager: 'kubectl-patch', operation: 'Update', subresource: null, time: '2026-11-30T02:30:00Z', words: 'kubectl patch',
+		manager: 'kubectl-patch', operation: 'Update', subresource: null, time: '2026-11-30T02:30:00Z', label: 'kubectl patch',
 	},
 	next: {upgrade: {outcome, reason: 'Because.'}, rollback: {outcome, reason: 'Because.'}},
 });
 
 /** One object by its words; the number makes its name. */
-export const buildObject = (words: ObjectWords, index: number, changes?: readonly Change[]): ObjectDrift => {
-	const [word, health = 'ready'] = words.split(' ') as [ObjectState | 'unseen', HealthWord?];
+export const buildObject = (words: ObjectWords, index: number, changes?: readonly DriftChange[]): ObjectDrift => {
+	const [word, health = 'ready'] = words.split(' ') as [DriftState | 'unseen', HealthStatus?];
 	const state = word === 'unseen' ? 'unknown' : word;
 	const isThere = state !== 'missing' && state !== 'unknown';
 	return {
@@ -71,7 +71,7 @@ export const buildObject = (words: ObjectWords, index: number, changes?: readonl
 
 /** What was read of the objects of a revision. */
 export const liveOf = (revision: number, objects: readonly ObjectDrift[], others: LiveInput = {}, hooks: readonly LiveHook[] = []): Pick<Facts, 'drift' | 'health'> => ({
-	drift: known({
+	drift: toKnown({
 		report: {
 			release: {
 				namespace: 'shop', name: 'web', revision, driver: 'secret',
@@ -80,12 +80,12 @@ export const liveOf = (revision: number, objects: readonly ObjectDrift[], others
 			rulesFile: null,
 			rules: [],
 			objects,
-			summary: summarise(objects),
+			summary: summarizeDrift(objects),
 			unknown: objects.filter(({state, why}) => state === 'unknown' && why === null).map(({address}) => ({what: address, verb: 'get Deployment'})),
 		},
-		scores: [matchScore(revision, objects), ...Object.entries(others).map(([other, words]) => matchScore(Number(other), words.map((word, index) => buildObject(word, index))))],
+		scores: [computeMatchScore(revision, objects), ...Object.entries(others).map(([other, words]) => computeMatchScore(Number(other), words.map((word, index) => buildObject(word, index))))],
 	}),
-	health: known({objects: objects.flatMap(({address, kind, name, health}) => health === null ? [] : [{address, kind, name, health}]), hooks}),
+	health: toKnown({objects: objects.flatMap(({address, kind, name, health}) => health === null ? [] : [{address, kind, name, health}]), hooks}),
 });
 
 /** The same from words alone. */

@@ -1,8 +1,8 @@
 /** Releases for tests, in few words and through the real codec: what a test says of a record is what its body and labels hold. */
 import {Buffer} from 'node:buffer';
-import {readHistory} from '../../source/core/ledger/read-history.ts';
-import type {History, LedgerRecord} from '../../source/core/ledger/types.ts';
-import type {Driver, StoredObject, StoredRecord, Writer} from '../../source/core/object/stored-object.ts';
+import {buildHistory as readHistory} from '../../source/core/ledger/read-history.ts';
+import type {History, ReleaseRecord} from '../../source/core/ledger/types.ts';
+import type {StorageDriver, StoredObject, StoredRecord, FieldManagerEntry} from '../../source/core/object/stored-object.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import {encodeRelease} from '../../source/core/record/encode.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
@@ -29,13 +29,13 @@ export type RecordInput = {
 	readonly description?: string;
 	readonly name?: string;
 	readonly namespace?: string;
-	readonly driver?: Driver;
+	readonly driver?: StorageDriver;
 	/** Seconds after the start; null leaves out all server metadata. */
 	readonly created?: number | null;
 	/** Seconds after the start of the last write by Helm; as created unless given. */
 	readonly written?: number;
 	/** Further field managers, after Helm's. */
-	readonly writers?: readonly Writer[];
+	readonly writers?: readonly FieldManagerEntry[];
 	/** Field manager of the record in Helm's place. */
 	readonly manager?: string;
 	/** Seconds after the start, by the client's clock; as created unless given. */
@@ -116,7 +116,7 @@ const labelsOf = (input: RecordInput): Readonly<Record<string, string>> => {
 	return Object.fromEntries(Object.entries({...own, ...input.labels}).filter((entry): entry is [string, string] => entry[1] !== null));
 };
 
-const writersOf = ({created = 0, written, manager = 'Helm', writers = []}: RecordInput): readonly Writer[] => created === null
+const writersOf = ({created = 0, written, manager = 'Helm', writers = []}: RecordInput): readonly FieldManagerEntry[] => created === null
 	? []
 	: [{
 		manager,
@@ -167,19 +167,19 @@ export const buildStored = (input: RecordInput): StoredRecord => {
 };
 
 /** A record with its body decoded. */
-export const buildRecord = (input: RecordInput): LedgerRecord => {
+export const buildRecord = (input: RecordInput): ReleaseRecord => {
 	const stored = buildStored(input);
 	return {object: stored.object, decoded: decodeRecord(stored, {maxBytes: 64 * 1024 * 1024})};
 };
 
 /** A record that only its metadata is known of. */
-export const buildUnread = (input: RecordInput): LedgerRecord => ({object: buildObject(input), decoded: null});
+export const buildUnread = (input: RecordInput): ReleaseRecord => ({object: buildObject(input), decoded: null});
 
 /** The history of one release, `web` in `shop` unless the first record says otherwise. */
 export const buildHistory = (...inputs: readonly RecordInput[]): History => historyOf(...inputs.map(input => buildRecord(input)));
 
 /** The same of records that are there already. */
-export const historyOf = (...records: readonly LedgerRecord[]): History => {
+export const historyOf = (...records: readonly ReleaseRecord[]): History => {
 	const object = records[0]?.object;
 	return readHistory({
 		namespace: object?.namespace ?? 'shop',

@@ -1,4 +1,4 @@
-import {compose} from '../../source/composition.ts';
+import {createSession} from '../../source/composition.ts';
 import type {SessionOptions} from '../../source/ports/session-options.ts';
 import type {Session} from '../../source/ports/session.ts';
 
@@ -27,7 +27,7 @@ export const sessionOptions = (options: Partial<SessionOptions> = {}): SessionOp
 
 /** The product's own session, as the command line would make it. A problem is thrown: a test that does not expect one cannot go on. */
 export const composed = async (options: Partial<SessionOptions>): Promise<Session> => {
-	const session = await compose(sessionOptions(options));
+	const session = await createSession(sessionOptions(options));
 	if (!session.ok) {
 		throw new Error(`${session.problem.message} ${session.problem.hint ?? ''}`);
 	}

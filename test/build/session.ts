@@ -1,13 +1,13 @@
 /** A session over records in a list, for use cases: it counts what is read, and can refuse. */
-import {noConfig} from '../../source/core/config/types.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import type {StoredObject, StoredRecord} from '../../source/core/object/stored-object.ts';
-import {fail, ok, type Problem, type Result} from '../../source/core/problem/problem.ts';
+import {fail, ok, type AppError, type Result} from '../../source/core/problem/problem.ts';
 import type {Release} from '../../source/core/record/types.ts';
 import type {Redactor} from '../../source/core/redact/redactor.ts';
-import {shown} from '../../source/core/text/shown.ts';
-import type {LedgerListing, LedgerStore} from '../../source/ports/ledger-store.ts';
+import {safeText} from '../../source/core/text/shown.ts';
+import type {ReleaseRecordListing, ReleaseStore} from '../../source/ports/ledger-store.ts';
 import type {Session} from '../../source/ports/session.ts';
-import type {Step, Steps} from '../../source/ports/step.ts';
+import type {TaskUpdate, AsyncTask} from '../../source/ports/step.ts';
 import {start} from './record.ts';
 
 /** What the session did, in order. */
@@ -18,22 +18,22 @@ export type Seen = {
 	most: number;
 };
 
-export type SessionInput = Partial<Pick<Session, 'world' | 'driver' | 'helm' | 'staleAfter' | 'clientDead' | 'place'>> & {
+export type SessionInput = Partial<Pick<Session, 'backend' | 'driver' | 'helm' | 'staleAfter' | 'clientDead' | 'location'>> & {
 	/** What reading an object gives in place of its record. */
-	readonly refuse?: (object: StoredObject) => Problem | null;
-	readonly listing?: Partial<LedgerListing>;
+	readonly refuse?: (object: StoredObject) => AppError | null;
+	readonly listing?: Partial<ReleaseRecordListing>;
 	/** Seconds after the start by the server. */
 	readonly now?: number;
 };
 
-const storeOf = (records: readonly StoredRecord[], {refuse, listing, now = 3600}: SessionInput, seen: Seen): LedgerStore => {
+const storeOf = (records: readonly StoredRecord[], {refuse, listing, now = 3600}: SessionInput, seen: Seen): ReleaseStore => {
 	let running = 0;
 	return {
 
-		async * list({namespace, name}): Steps<LedgerListing> {
+		async * list({namespace, name}): AsyncTask<ReleaseRecordListing> {
 			const objects = records.map(({object}) => object).filter(object => (namespace === null || object.namespace === namespace) && (name === null || object.labels['name'] === name));
-			const value: LedgerListing = {
-				objects, serverTime: start + (now * 1000), serverTimeIsFloor: false, narrowedTo: null, unread: [], others: 0, ...listing,
+			const value: ReleaseRecordListing = {
+				objects, serverTime: start + (now * 1000), serverTimeIsFloor: false, narrowedTo: null, readErrors: [], others: 0, ...listing,
 			};
 			yield {kind: 'progress', what: 'listing', done: 1, total: 2};
 			yield {kind: 'partial', value: {...value, objects: objects.filter(({labels}) => labels['status'] !== 'superseded')}};
@@ -71,7 +71,7 @@ const redactorOf = (seen: Seen): Redactor => ({
 	keep() {
 		// Nothing to keep here
 	},
-	text: text => shown`${text.length} characters`,
+	text: text => safeText`${text.length} characters`,
 	yaml: text => text,
 	json: value => value,
 	fingerprint: () => '⟨#0000⟩',
@@ -94,8 +94,8 @@ export const buildSession = (records: readonly StoredRecord[], input: SessionInp
 	return {
 		seen,
 		session: {
-			world: input.world ?? 'cluster',
-			place: input.place ?? {
+			backend: input.backend ?? 'cluster',
+			location: input.location ?? {
 				context: 'eu', server: 'https://10.0.0.1', namespace: 'shop', allNamespaces: true, mark: null, helmFlags: [],
 			},
 			driver: input.driver === undefined ? 'secret' : input.driver,
@@ -113,8 +113,8 @@ export const buildSession = (records: readonly StoredRecord[], input: SessionInp
 			files: noFiles,
 			redactor: redactorOf(seen),
 			cache: new Map(),
-			config: noConfig,
-			ownFlags: ['--context=eu'],
+			config: defaultConfig,
+			connectionFlags: ['--context=eu'],
 			readOnly: false,
 			staleAfter: input.staleAfter ?? 900,
 			watchFor: null,
@@ -125,8 +125,8 @@ export const buildSession = (records: readonly StoredRecord[], input: SessionInp
 };
 
 /** Drives a use case to its end: its steps, and its result. */
-export const drain = async <T>(steps: Steps<T>): Promise<{readonly steps: ReadonlyArray<Step<T>>; readonly result: Result<T>}> => {
-	const seen: Array<Step<T>> = [];
+export const drain = async <T>(steps: AsyncTask<T>): Promise<{readonly steps: ReadonlyArray<TaskUpdate<T>>; readonly result: Result<T>}> => {
+	const seen: Array<TaskUpdate<T>> = [];
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {

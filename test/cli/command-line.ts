@@ -1,5 +1,5 @@
 /** The command line on a cluster in memory, of a release that is called web. */
-import {runEvery} from '../../source/cli/every-command.ts';
+import {runWithAllCommands} from '../../source/cli/every-command.ts';
 import type {SessionOptions} from '../../source/ports/session-options.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {createHost, type HostOptions} from './host.ts';
@@ -16,14 +16,14 @@ export const sessionWith = (session: Session, {readOnly, clientDead, from}: Sess
 		clientDead,
 		readOnly: isReadOnly,
 		...isReadOnly && {writer: null, objects: null},
-		...isFolder && {world: 'folder' as const, cluster: null, helm: null},
+		...isFolder && {backend: 'folder' as const, cluster: null, helm: null},
 	};
 };
 
 /** Runs a line, and gives how it exits and all that it writes. */
 export const cli = async (line: readonly string[], {session}: World, options: HostOptions = {}) => {
 	const host = createHost(options);
-	const code = await runEvery(line, host.host, oneWorld(asked => sessionWith(session, asked)));
+	const code = await runWithAllCommands(line, host.host, oneWorld(asked => sessionWith(session, asked)));
 	return {code, ...host.written};
 };
 

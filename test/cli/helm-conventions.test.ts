@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {allCommands, runEvery} from '../../source/cli/every-command.ts';
+import {allCommands, runWithAllCommands} from '../../source/cli/every-command.ts';
 import {loadCommands} from '../../source/cli/registry.ts';
-import {flagsOf} from '../../source/cli/usage.ts';
-import {composeConfig} from '../../source/composition-config.ts';
-import {composeLocal} from '../../source/composition-local.ts';
-import {compose} from '../../source/composition.ts';
+import {getCommandFlags} from '../../source/cli/usage.ts';
+import {loadStandaloneConfig} from '../../source/composition-config.ts';
+import {createLocalSession} from '../../source/composition-local.ts';
+import {createSession} from '../../source/composition.ts';
 import {createHost, runCli} from './host.ts';
 
 const run = async (line: string) => runCli([...line.split(' '), '--demo']);
@@ -64,7 +64,7 @@ describe('Helm spellings', () => {
 describe('-o yaml', () => {
 	it('is offered wherever JSON is', async () => {
 		const commands = await loadCommands(allCommands);
-		const flags = commands.flatMap(command => flagsOf(command)).filter(({choices}) => choices.includes('json'));
+		const flags = commands.flatMap(command => getCommandFlags(command)).filter(({choices}) => choices.includes('json'));
 		expect(new Set(flags.map(({choices}) => choices.includes('yaml')))).toEqual(new Set([true]));
 	});
 
@@ -127,10 +127,10 @@ describe('a release name on a terminal', () => {
 		['-n shop -- web', null],
 	])('%s opens it in the UI', async (line, revision) => {
 		const opened: unknown[] = [];
-		await runEvery(['--demo', ...line.split(' ')], createHost({terminal: true}).host, {
-			compose,
-			composeLocal,
-			composeConfig,
+		await runWithAllCommands(['--demo', ...line.split(' ')], createHost({terminal: true}).host, {
+			compose: createSession,
+			composeLocal: createLocalSession,
+			composeConfig: loadStandaloneConfig,
 			async startInterface(_session, {release}) {
 				opened.push(release);
 				return 0;

@@ -1,5 +1,5 @@
 import {main} from '../../source/cli/main.ts';
-import type {Host, StopReason} from '../../source/cli/output/host.ts';
+import type {Host, TerminationReason} from '../../source/cli/output/host.ts';
 
 /** What a test decides about the process around a run. */
 export type HostOptions = {
@@ -10,14 +10,14 @@ export type HostOptions = {
 	/** Lines that are typed when the command asks. */
 	readonly typed?: readonly string[];
 	/** Stops the run as soon as it listens. */
-	readonly stopped?: StopReason;
+	readonly stopped?: TerminationReason;
 };
 
 /** A host that keeps what is written and lets the test stop the run or let time pass. */
 export const createHost = ({terminal = false, columns = 80, environment = {}, typed = [], stopped}: HostOptions = {}) => {
 	const written = {stdout: '', stderr: ''};
 	const lines = [...typed];
-	let stop: ((reason: StopReason) => void) | null = null;
+	let stop: ((reason: TerminationReason) => void) | null = null;
 	let timers: Array<() => void> = [];
 
 	const sink = (name: 'stdout' | 'stderr'): Host['stdout'] => ({
@@ -58,7 +58,7 @@ export const createHost = ({terminal = false, columns = 80, environment = {}, ty
 	return {
 		host,
 		written,
-		stop(reason: StopReason) {
+		stop(reason: TerminationReason) {
 			stop?.(reason);
 		},
 		/** Fires every timer that waits. */

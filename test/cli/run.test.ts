@@ -1,7 +1,7 @@
 /** What ends a run otherwise than by its answer: Ctrl-C, a reader that goes, a fault of our own. */
 import {describe, expect, it} from 'vitest';
-import type {Worlds} from '../../source/cli/call.ts';
-import {runEvery} from '../../source/cli/every-command.ts';
+import type {SessionFactories} from '../../source/cli/call.ts';
+import {runWithAllCommands} from '../../source/cli/every-command.ts';
 import {fail} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {createHost, runCli, type HostOptions} from './host.ts';
@@ -10,11 +10,11 @@ const broken = async (): Promise<never> => {
 	throw new TypeError('cannot read password=orange-tractor-91 of undefined');
 };
 
-const worlds: Worlds = {compose: broken, composeLocal: broken, composeConfig: broken, startInterface: broken};
+const worlds: SessionFactories = {compose: broken, composeLocal: broken, composeConfig: broken, startInterface: broken};
 
-const runIn = async (line: readonly string[], changes: Partial<Worlds>, options: HostOptions = {}) => {
+const runIn = async (line: readonly string[], changes: Partial<SessionFactories>, options: HostOptions = {}) => {
 	const {host, written} = createHost(options);
-	const code = await runEvery(line, host, {...worlds, ...changes});
+	const code = await runWithAllCommands(line, host, {...worlds, ...changes});
 	return {code, ...written};
 };
 

@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
-import {allCommands as commands} from '../../source/cli/every-command.ts';
+import {allCommands} from '../../source/cli/every-command.ts';
 import {parseFlags} from '../../source/cli/parse/parse-flags.ts';
 import {loadCommands} from '../../source/cli/registry.ts';
-import {exitCodes, flagsOf} from '../../source/cli/usage.ts';
-import {problemExits} from '../../source/core/problem/problem.ts';
+import {exitCodes, getCommandFlags} from '../../source/cli/usage.ts';
+import {exitCodesByError} from '../../source/core/problem/problem.ts';
 import {runCli} from './host.ts';
 
-const names = Object.keys(commands);
+const names = Object.keys(allCommands);
 
 describe('help', () => {
 	it('lists every command, flag and exit code, and fits 80 columns', async () => {
@@ -27,8 +27,8 @@ describe('help', () => {
 	});
 
 	it('uses only valid flags in examples', async () => {
-		for (const command of await loadCommands(commands)) {
-			expect((command.examples ?? []).filter(line => !parseFlags(line.split(' '), flagsOf(command), '').ok)).toEqual([]);
+		for (const command of await loadCommands(allCommands)) {
+			expect((command.examples ?? []).filter(line => !parseFlags(line.split(' '), getCommandFlags(command), '').ok)).toEqual([]);
 		}
 	});
 
@@ -52,14 +52,14 @@ describe('help', () => {
 
 describe('the tables behind it', () => {
 	it('name every command as it is called', async () => {
-		const loaded = await loadCommands(commands);
+		const loaded = await loadCommands(allCommands);
 		expect(loaded.map(({name}) => name)).toEqual(names);
 		expect(loaded.filter(({usage, name}) => usage.some(line => line.split(' ')[0] !== name))).toEqual([]);
 	});
 
 	it('declare no flag or letter twice', async () => {
-		for (const command of await loadCommands(commands)) {
-			const flags = flagsOf(command);
+		for (const command of await loadCommands(allCommands)) {
+			const flags = getCommandFlags(command);
 			const letters = flags.map(({short}) => short).filter(short => short !== null);
 			expect(new Set(flags.map(({name}) => name)).size).toBe(flags.length);
 			expect(new Set(letters).size).toBe(letters.length);
@@ -68,6 +68,6 @@ describe('the tables behind it', () => {
 
 	it('explain every exit code that a problem can have', () => {
 		const explained = new Set(exitCodes.map(([code]) => code));
-		expect(Object.values(problemExits).filter(code => !explained.has(code))).toEqual([]);
+		expect(Object.values(exitCodesByError).filter(code => !explained.has(code))).toEqual([]);
 	});
 });

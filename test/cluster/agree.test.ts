@@ -17,13 +17,13 @@ type Rows = {readonly releases: ReadonlyArray<{readonly name: string; readonly r
 
 type Both = {
 	/** What we print. */
-	readonly ours: (...arguments_: string[]) => Promise<string>;
+	readonly releaseManager: (...arguments_: string[]) => Promise<string>;
 	/** What Helm prints; empty when it fails. */
 	readonly helm: (...arguments_: string[]) => Promise<string>;
 };
 
 const bothOn = (trial: Trial, major: Major): Both => ({
-	async ours(...arguments_) {
+	async releaseManager(...arguments_) {
 		const {admin} = inject('cluster').kubeconfigs;
 		const {stdout} = await runCli([...arguments_, `--kubeconfig=${admin}`, `--namespace=${trial.namespace}`, `--helm=${trial.program(major)}`], {environment: {PATH: process.env['PATH'], HOME: trial.home}});
 		return stdout;
@@ -37,13 +37,13 @@ const bothOn = (trial: Trial, major: Major): Both => ({
 /** Every text of ours is free of control characters: a tab is two spaces. */
 const printed = (text: string): string => text.replaceAll('\t', '  ');
 
-const showsManifest = async ({ours, helm}: Both, release: string, revision: number): Promise<void> => {
+const showsManifest = async ({releaseManager: ours, helm}: Both, release: string, revision: number): Promise<void> => {
 	const manifest = await ours('show', `${release}@${revision}`, 'manifest', '--reveal');
 	const theirs = await helm('get', 'manifest', release, `--revision=${revision}`);
 	expect(manifest.trim()).toBe(theirs.trim());
 };
 
-const showsValues = async ({ours, helm}: Both, release: string, revision: number): Promise<void> => {
+const showsValues = async ({releaseManager: ours, helm}: Both, release: string, revision: number): Promise<void> => {
 	for (const all of [[], ['--all']]) {
 		const values = await ours('show', `${release}@${revision}`, 'values', ...all, '--reveal', '-o', 'json');
 		const theirs = await helm('get', 'values', release, ...all, `--revision=${revision}`, '-o', 'json');
@@ -53,7 +53,7 @@ const showsValues = async ({ours, helm}: Both, release: string, revision: number
 
 const agreesOn = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	const both = bothOn(trial, major);
-	const {ours, helm} = both;
+	const {releaseManager: ours, helm} = both;
 	const theirText = await helm('history', release, '-o', 'json', '--max=1000');
 	if (theirText === '') {
 		expect(await ours('history', release, '-o', 'json')).toBe('');
@@ -123,7 +123,7 @@ describe.each(majors)('Helm %i', major => {
 	it('gets the hooks, notes and metadata that we show', async () => {
 		const trial = await startTrial();
 		try {
-			const {ours, helm} = bothOn(trial, major);
+			const {releaseManager: ours, helm} = bothOn(trial, major);
 			await trial.helm(major, ['install', 'hooked', chart('hooks'), '--timeout=60s']);
 			await trial.helm(major, ['install', 'noted', chart('web'), '--labels=team=payments']);
 			const hooks = await ours('show', 'hooked', 'hooks', '--reveal');

@@ -1,9 +1,9 @@
 /** What stands around a release on a real API server: what a restricted person may do, a namespace that cannot go, a webhook that nobody answers for, objects that nobody's record lists. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {Facts, Triage} from '../../source/core/runbook/types.ts';
-import {readAround} from '../../source/use-cases/around/read-around.ts';
+import {readRelatedClusterFacts} from '../../source/use-cases/around/read-around.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {lookOnce} from '../../source/use-cases/look-once.ts';
+import {createCachedSession} from '../../source/use-cases/look-once.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {sessionOn} from './harness/session.ts';
@@ -27,11 +27,11 @@ const verdict = async (kubeconfig: string, name: string, namespace = trial.names
 	return triage;
 };
 
-const surroundings = async (): Promise<Facts['surroundings']> => {
+const surroundings = async (): Promise<Facts['clusterContext']> => {
 	const session = await sessionOn(trial.kubeconfig, {namespace: trial.namespace});
 	const loaded = await valueOf(loadHistory(session, {namespace: trial.namespace, name: 'api'}, signal));
-	const around = await readAround(lookOnce(session), loaded, signal);
-	return around.surroundings;
+	const around = await readRelatedClusterFacts(createCachedSession(session), loaded, signal);
+	return around.clusterContext;
 };
 
 const rbac = 'rbac.authorization.k8s.io';
@@ -57,7 +57,7 @@ describe('around a release', () => {
 		const {nobody} = inject('cluster').kubeconfigs;
 		const session = await sessionOn(nobody!, {namespace: trial.namespace});
 		await until('the rights to hold', async () => {
-			const answer = await session.cluster!.may([{
+			const answer = await session.cluster!.checkAccess([{
 				verb: 'list', group: '', resource: 'events', namespace: trial.namespace,
 			}], signal);
 			return answer.ok && answer.value[0] === true;

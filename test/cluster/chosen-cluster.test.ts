@@ -5,7 +5,7 @@ import process from 'node:process';
 import {execa} from 'execa';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
-import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
+import {planRollback} from '../../source/use-cases/rehearse-rollback.ts';
 import {composed} from '../build/session-options.ts';
 import {runBundle} from '../cli/bundle.ts';
 import {drain} from '../scenarios/drain.ts';
@@ -140,7 +140,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 			},
 		});
 		const {signal} = new AbortController();
-		const rehearsed = await drain(rehearseRollback(session, {
+		const rehearsed = await drain(planRollback(session, {
 			namespace: clusters.namespace, name: 'web', to: 1, acknowledge: ['same-manifest'], flags: {},
 		}, signal));
 		if (!rehearsed.ok) {

@@ -1,17 +1,17 @@
 /** What the product says of Helm's next write, proved by doing it: each difference, each method, on the real binaries. */
 import {beforeAll, describe, expect, inject, it} from 'vitest';
-import {blameOf} from '../../source/core/drift/fields/blame.ts';
+import {findFieldOwner} from '../../source/core/drift/fields/blame.ts';
 import {readManagedFields} from '../../source/core/drift/fields/managed-fields.ts';
-import {oursOf} from '../../source/core/drift/fields/ours.ts';
-import {valueAt} from '../../source/core/drift/fields/steps.ts';
-import {asServed} from '../../source/core/drift/next/as-served.ts';
-import {plannedMethods} from '../../source/core/drift/next/method.ts';
-import {createNextWrites} from '../../source/core/drift/next/next-writes.ts';
-import {isTyped} from '../../source/core/drift/next/typed.ts';
-import type {WriteContext} from '../../source/core/drift/next/types.ts';
-import {printPath} from '../../source/core/drift/path.ts';
-import type {OutcomeWord} from '../../source/core/drift/types.ts';
-import {covers, sameValue} from '../../source/core/record/same-value.ts';
+import {findReleaseManager} from '../../source/core/drift/fields/ours.ts';
+import {lookupField} from '../../source/core/drift/fields/steps.ts';
+import {encodeStringData} from '../../source/core/drift/next/as-served.ts';
+import {predictApplyMethods} from '../../source/core/drift/next/method.ts';
+import {createApplyPredictor} from '../../source/core/drift/next/next-writes.ts';
+import {isInHelmScheme} from '../../source/core/drift/next/typed.ts';
+import type {ApplyContext} from '../../source/core/drift/next/types.ts';
+import {formatFieldPath} from '../../source/core/drift/path.ts';
+import type {ApplyOutcomeStatus} from '../../source/core/drift/types.ts';
+import {isJsonSuperset, isJsonEqual} from '../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Case, Document, Looked} from './drift-outcomes/case.ts';
 import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
@@ -48,37 +48,37 @@ const marked = (document: Document, namespace: string): Document => ({
 
 const recorded = ({major, flags}: Mode['made']): string | null => major === 3 ? null : (flags.includes('--server-side=false') ? 'csa' : 'ssa');
 
-const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace: string): WriteContext => {
+const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace: string): ApplyContext => {
 	const method = recorded(mode.made);
-	const planned = plannedMethods({major: mode.next.major, last: method, deployed: method, target: method});
+	const planned = predictApplyMethods({major: mode.next.major, last: method, deployed: method, target: method});
 	const asked = mode.next.flags.includes('--server-side=true') ? {method: 'ssa' as const} : {};
 	const forced = mode.next.flags.includes('--force-conflicts');
 	const {apiVersion, kind} = (second ?? first ?? {apiVersion: 'v1', kind: 'ConfigMap'}) as {apiVersion: string; kind: string};
 	const entries = readManagedFields(live);
 	return {
-		typed: isTyped(apiVersion, kind),
+		typed: isInHelmScheme(apiVersion, kind),
 		entries,
-		ours: oursOf(entries, []),
+		releaseManager: findReleaseManager(entries, []),
 		live,
 		upgrade: {...planned.upgrade, ...asked, forced, previous: second, desired: second === null ? null : marked(second, namespace)},
 		rollback: {...planned.rollback, ...asked, forced, revision: 1, previous: second, desired: first === null ? null : marked(first, namespace)},
 	};
 };
 
-const observed = (ran: Ran, key: string, {path}: Looked): OutcomeWord => {
+const observed = (ran: Ran, key: string, {path}: Looked): ApplyOutcomeStatus => {
 	const [before, after] = [ran.before.get(key) ?? null, ran.after.get(key) ?? null];
-	if (isNamed(ran.said, key, ran.namespace)) {
+	if (isNamed(ran.parsed, key, ran.namespace)) {
 		return 'fails';
 	}
 
-	const [one, other] = path.length === 0 ? [{value: essence(before)}, {value: essence(after)}] : [valueAt(before, path), valueAt(after, path)];
-	return (one === null || other === null ? one === other : sameValue(one.value, other.value)) ? 'survives' : 'restored';
+	const [one, other] = path.length === 0 ? [{value: essence(before)}, {value: essence(after)}] : [lookupField(before, path), lookupField(after, path)];
+	return (one === null || other === null ? one === other : isJsonEqual(one.value, other.value)) ? 'survives' : 'restored';
 };
 
 /** Whether what was put back is what the write wants: the value of its manifest, or nothing. */
 const isAsWanted = (ran: Ran, key: string, {path}: Looked, desired: JsonValue): boolean => {
-	const [want, have] = [valueAt(asServed(desired), path), valueAt(ran.after.get(key) ?? null, path)];
-	return (want?.value ?? null) === null ? (have?.value ?? null) === null : have !== null && covers(have.value, want!.value);
+	const [want, have] = [lookupField(encodeStringData(desired), path), lookupField(ran.after.get(key) ?? null, path)];
+	return (want?.value ?? null) === null ? (have?.value ?? null) === null : have !== null && isJsonSuperset(have.value, want!.value);
 };
 
 /** Every difference of a run, with what was said and what came of it. */
@@ -86,21 +86,21 @@ const compare = (mode: Mode, ran: Ran, some: readonly Case[], write: 'upgrade' |
 	const key = subjectOf(one);
 	const live = ran.before.get(key) ?? null;
 	const context = contextOf(mode, one, live, ran.namespace);
-	const judge = createNextWrites(context);
-	return one.looked.map(looked => {
-		const [stored, now] = [valueAt(one.second, looked.path), valueAt(live, looked.path)];
+	const judge = createApplyPredictor(context);
+	return one.searched.map(looked => {
+		const [stored, now] = [lookupField(one.second, looked.path), lookupField(live, looked.path)];
 		const verdict = judge({path: looked.path, change: looked.change, stored: stored?.value ?? null, live: now?.value ?? null})[write];
 		const seen = observed(ran, key, looked);
-		const blame = blameOf(context.entries, looked.path, context.ours);
+		const blame = findFieldOwner(context.entries, looked.path, context.releaseManager);
 		return {
-			what: `${key} ${printPath(looked.path)}`,
-			said: verdict.outcome,
+			what: `${key} ${formatFieldPath(looked.path)}`,
+			parsed: verdict.outcome,
 			seen,
 			reason: verdict.reason,
 			blame: blame?.manager ?? null,
 			expected: looked.manager,
 			isWanted: seen !== 'restored' || isAsWanted(ran, key, looked, context[write]!.desired),
-			isThere: looked.path.length === 0 || (looked.change === 'missing' ? now === null : now !== null && !sameValue(now.value, stored?.value ?? null)),
+			isThere: looked.path.length === 0 || (looked.change === 'missing' ? now === null : now !== null && !isJsonEqual(now.value, stored?.value ?? null)),
 		};
 	});
 });
@@ -121,7 +121,7 @@ describe.each(modes)('$name', mode => {
 		const runs = await Promise.all(groups.map(async some => compare(mode, await run({programs, kubeconfig: admin}, mode, some, write), some, write)));
 		const compared = runs.flat();
 		expect(compared.filter(({isThere}) => !isThere)).toEqual([]);
-		expect(compared.filter(({said, seen}) => said !== seen)).toEqual([]);
+		expect(compared.filter(({parsed: said, seen}) => said !== seen)).toEqual([]);
 		expect(compared.filter(({isWanted}) => !isWanted)).toEqual([]);
 		expect(compared.filter(({blame, expected}) => expected !== '*' && blame !== expected)).toEqual([]);
 		expect(compared.every(({reason}) => reason.endsWith('.'))).toBe(true);

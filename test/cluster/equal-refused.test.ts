@@ -11,11 +11,11 @@ const workload = (cpu: unknown) => ({selector: {matchLabels: {app: 'api'}}, temp
 
 /** Each as the chart writes it and as another manager applies it, and whether Helm's upgrade is refused then. */
 const objects = [
-	{apiVersion: 'apps/v1', kind: 'Deployment', mine: {spec: {replicas: 0, ...workload(0.1)}}, theirs: {spec: workload('100m')}, refused: true},
-	{apiVersion: 'v1', kind: 'PersistentVolumeClaim', mine: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1024Mi'}}}}, theirs: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1Gi'}}}}, refused: true},
-	{apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', mine: {spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}}, theirs: {spec: {podSelector: {}, ingress: [{ports: [{port: 80, protocol: 'TCP'}]}]}}, refused: true},
-	{apiVersion: 'v1', kind: 'Service', mine: {spec: {selector: {app: 'api'}, ports: [{port: 80}]}}, theirs: {spec: {selector: {app: 'api'}}}, refused: false},
-	{apiVersion: 'v1', kind: 'Secret', mine: {stringData: {user: 'hello'}}, theirs: {data: {user: 'aGVsbG8='}}, refused: false},
+	{apiVersion: 'apps/v1', kind: 'Deployment', ownRelease: {spec: {replicas: 0, ...workload(0.1)}}, theirs: {spec: workload('100m')}, refused: true},
+	{apiVersion: 'v1', kind: 'PersistentVolumeClaim', ownRelease: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1024Mi'}}}}, theirs: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1Gi'}}}}, refused: true},
+	{apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', ownRelease: {spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}}, theirs: {spec: {podSelector: {}, ingress: [{ports: [{port: 80, protocol: 'TCP'}]}]}}, refused: true},
+	{apiVersion: 'v1', kind: 'Service', ownRelease: {spec: {selector: {app: 'api'}, ports: [{port: 80}]}}, theirs: {spec: {selector: {app: 'api'}}}, refused: false},
+	{apiVersion: 'v1', kind: 'Secret', ownRelease: {stringData: {user: 'hello'}}, theirs: {data: {user: 'aGVsbG8='}}, refused: false},
 ] as const;
 
 type Told = {readonly objects: ReadonlyArray<{readonly address: string; readonly state: string; readonly warnings: ReadonlyArray<{readonly code: string}>}>};
@@ -32,7 +32,7 @@ it('an equal object that another manager holds in other letters', inTrial(async 
 	const folder = path.join(trial.home, 'equal');
 	await mkdir(path.join(folder, 'templates'), {recursive: true});
 	await writeFile(path.join(folder, 'Chart.yaml'), 'apiVersion: v2\nname: equal\nversion: 1.0.0\n');
-	await writeFile(path.join(folder, 'templates', 'all.yaml'), objects.map(({apiVersion, kind, mine}) => JSON.stringify({apiVersion, kind, metadata: {name: 'api'}, ...mine})).join('\n---\n'));
+	await writeFile(path.join(folder, 'templates', 'all.yaml'), objects.map(({apiVersion, kind, ownRelease: mine}) => JSON.stringify({apiVersion, kind, metadata: {name: 'api'}, ...mine})).join('\n---\n'));
 	await trial.helm(4, ['install', 'api', folder]);
 	await trial.helm(4, ['upgrade', 'api', folder]);
 	for (const {apiVersion, kind, theirs} of objects) {

@@ -1,7 +1,7 @@
 /** Objects of earlier runs in the way of the hooks of a rollback or an uninstall: what the plan says of them, and what the real Helm then does. */
 import {describe, expect, it} from 'vitest';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
@@ -136,7 +136,7 @@ describe.concurrent.each(modes)('an object in the way of a hook, $name', mode =>
 describe.concurrent.each(majors)('an object in the way of a hook of an uninstall, Helm %i', major => {
 	const codesOfUninstall = async (trial: Trial): Promise<readonly string[]> => {
 		const session = await sessionFor(trial, major);
-		const plan = await drained(rehearseUninstall(session, {
+		const plan = await drainSteps(planUninstall(session, {
 			namespace: null, name: 'api', keepHistory: true, acknowledge: [], flags: {timeout: 20},
 		}, new AbortController().signal));
 		return plan.ok ? plan.value.reasons.map(({code, object}) => `${code} ${object ?? ''}`) : [plan.problem.code];

@@ -2,7 +2,7 @@
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {ObjectName} from '../../source/core/manifest/address.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
-import type {ApplyAnswer, Cluster} from '../../source/ports/cluster.ts';
+import type {DryRunApplyResult, Cluster} from '../../source/ports/cluster.ts';
 import {sessionOn} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
 import {until, type Trial} from './harness/trial.ts';
@@ -49,7 +49,7 @@ const clusterOf = async (kubeconfig: string): Promise<Cluster> => {
 	return session.cluster!;
 };
 
-const tried = async (object: JsonValue, force = false): Promise<ApplyAnswer> => {
+const tried = async (object: JsonValue, force = false): Promise<DryRunApplyResult> => {
 	const answer = await cluster.dryRunApply({object, force, manager: 'helm'}, never);
 	if (!answer.ok) {
 		throw new Error(answer.problem.message);

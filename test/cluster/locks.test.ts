@@ -2,7 +2,7 @@
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Triage} from '../../source/core/runbook/types.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {triageWatched} from '../../source/use-cases/triage-watched.ts';
+import {triageAndWatchLock} from '../../source/use-cases/triage-watched.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {sessionOn} from './harness/session.ts';
 import {startTrial} from './harness/start-trial.ts';
@@ -54,7 +54,7 @@ const judge = async (trial: Trial, name: string, {old = false, watchFor = 0, mea
 			},
 		},
 	};
-	const {triage} = await valueOf(triageWatched(old ? later(watching, halfAnHour) : watching, {
+	const {triage} = await valueOf(triageAndWatchLock(old ? later(watching, halfAnHour) : watching, {
 		namespace: trial.namespace, name, live: true, watchFor,
 	}, signal));
 	return triage;

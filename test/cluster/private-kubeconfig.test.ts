@@ -7,8 +7,8 @@ import type {Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
 import {executeUninstall} from '../../source/use-cases/execute-uninstall.ts';
-import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
-import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {planRollback} from '../../source/use-cases/rehearse-rollback.ts';
+import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {temporaryFolder} from '../adapters/kubernetes/temporary-folder.ts';
 import {composed} from '../build/session-options.ts';
 import {drain} from '../scenarios/drain.ts';
@@ -35,13 +35,13 @@ afterAll(async () => {
 type Action = (session: Session, afterPlan?: () => Promise<void>) => Promise<Result<unknown>>;
 
 const rollback: Action = async (session, afterPlan) => {
-	const plan = await drain(rehearseRollback(session, {namespace: clusters.namespace, name: 'web', to: 1, acknowledge: ['same-manifest'], flags: {}}, signal));
+	const plan = await drain(planRollback(session, {namespace: clusters.namespace, name: 'web', to: 1, acknowledge: ['same-manifest'], flags: {}}, signal));
 	await afterPlan?.();
 	return plan.ok ? drain(executeRollback(session, {plan: plan.value}, signal)) : plan;
 };
 
 const uninstall: Action = async (session, afterPlan) => {
-	const plan = await drain(rehearseUninstall(session, {namespace: clusters.namespace, name: 'web', keepHistory: false, acknowledge: [], flags: {}}, signal));
+	const plan = await drain(planUninstall(session, {namespace: clusters.namespace, name: 'web', keepHistory: false, acknowledge: [], flags: {}}, signal));
 	await afterPlan?.();
 	return plan.ok ? drain(executeUninstall(session, {plan: plan.value}, signal)) : plan;
 };

@@ -23,10 +23,10 @@ const inTrial = async <T>(work: (trial: Trial) => Promise<T>): Promise<T> => {
 	}
 };
 
-const holds = ({plan, said, seen, words}: Proof): void => {
+const holds = ({plan, parsed: said, seen, label: words}: Proof): void => {
 	const refused = plan.objects.filter(({refusal}) => refusal !== null);
 	expect(seen).toEqual(said);
-	expect({failed: words !== '', words}).toMatchObject({failed: refused.length > 0});
+	expect({failed: words !== '', label: words}).toMatchObject({failed: refused.length > 0});
 	for (const {address} of refused) {
 		expect(words).toContain(address.split('/').at(-1));
 	}
@@ -39,7 +39,7 @@ describe.skipIf(!isOwnCluster())('the lists of a rehearsal', () => {
 			const proof = await prove(trial, major, {release: 'api', to: situation.to, flags: {...quick, ...situation.flags(major)}});
 			expect(proof!.stopped).toEqual([]);
 			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
-			expect(proof!.said).toMatchObject(situation.said(trial, major));
+			expect(proof!.parsed).toMatchObject(situation.parsed(trial, major));
 			holds(proof!);
 		});
 	});
@@ -93,9 +93,9 @@ describe.skipIf(!isOwnCluster())('the lists of a rehearsal, where every field wa
 			await makeCases(trial, made, cases);
 			const proof = await prove(trial, made.next, {release: 'api', to: 1, flags: {...quick, forceConflicts: made.forced}});
 			expect(proof!.stopped).toEqual([]);
-			expect(proof!.seen).toEqual(proof!.said);
+			expect(proof!.seen).toEqual(proof!.parsed);
 			expect(proof!.plan.objects.some(({refusal}) => refusal !== null)).toBe(true);
-			expect(proof!.words).not.toBe('');
+			expect(proof!.label).not.toBe('');
 		});
 	});
 });

@@ -1,7 +1,7 @@
 /** Uninstalls on a real cluster: what a rehearsal says is what Helm does, by the audit log; and what was stuck, kept or taken back is taken by both Helms. */
 import {describe, expect, inject, it} from 'vitest';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {endOfLog} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';
@@ -12,7 +12,7 @@ import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {guard} from './incidents/around.ts';
-import {rehearsed as rollbackRehearsed, sessionFor} from './rehearsal/prove.ts';
+import {rehearsed, sessionFor} from './rehearsal/prove.ts';
 import {prove, type Proof} from './uninstall/prove.ts';
 import {cannotDelete, situations} from './uninstall/situations.ts';
 
@@ -27,10 +27,10 @@ const endsWith = (addresses: readonly string[], ends: readonly string[]): void =
 };
 
 /** What was said is what was seen, and the records are gone but for those that Helm cannot read. */
-const holds = ({said, seen, records, words}: Proof): void => {
+const holds = ({parsed: said, seen, records, label: words}: Proof): void => {
 	expect(seen, words).toEqual(said);
 	expect(words).toBe('');
-	expect(records.left.filter(name => records.said.includes(name))).toEqual([]);
+	expect(records.left.filter(name => records.parsed.includes(name))).toEqual([]);
 };
 
 describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
@@ -39,7 +39,7 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 			await situation.make(trial, major);
 			const proof = await prove(trial, major, {release, flags: situation.flags});
 			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
-			endsWith(proof!.said, situation.goes(major));
+			endsWith(proof!.parsed, situation.goes(major));
 			endsWith(proof!.plan.objects.filter(({change}) => change === 'keep').map(({address}) => address), situation.stays(major));
 			for (const note of situation.notes) {
 				expect(proof!.plan.notes.join('\n')).toContain(note);
@@ -93,7 +93,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			await cannotDelete(trial);
 			await trial.helm(major, ['install', release, chart('keep'), '--set=kept=false']);
 			const session = await sessionFor(trial, major, {HELM_KUBEASUSER: 'half-blind'});
-			const result = await drained(rehearseUninstall(session, {
+			const result = await drainSteps(planUninstall(session, {
 				namespace: null, name: release, keepHistory: false, acknowledge: [], flags: {},
 			}, new AbortController().signal));
 			const plan = result.ok ? result.value : null;
@@ -243,7 +243,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			expect(back.reasons[0]!.message).toContain(`helm-triage rollback ${trial.namespace}/${release} 1`);
 			await trial.kubectl(['patch', 'configmap', `${release}-config`, '--type=merge', '-p', '{"metadata":{"finalizers":null}}']);
 			const session = await sessionFor(trial, major);
-			const rollback = await rollbackRehearsed(session, {release, to: 1, flags: {wait: 'hookOnly'}});
+			const rollback = await rehearsed(session, {release, to: 1, flags: {wait: 'hookOnly'}});
 			expect(rollback!.verdict).toBe('go');
 			await until('the ConfigMap to be gone', async () => {
 				const {stdout} = await trial.kubectl(['get', 'configmap', `${release}-config`, '--ignore-not-found', '-o', 'name']);

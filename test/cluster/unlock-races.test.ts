@@ -1,13 +1,13 @@
 /** A real Helm, kubectl, or another helm-triage writes between preview and action, and between our read and our write. Twenty runs; `HELM_TRIAGE_RACES` gives another number. */
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
+import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeUnlock} from '../../source/use-cases/execute-unlock.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUnlock} from '../../source/use-cases/rehearse-unlock.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {interpose, type PortCall} from '../use-cases/interposed.ts';
 import {contentOf, resetTo, snapshots, type Snapshot} from './harness/record-snapshot.ts';
@@ -25,22 +25,22 @@ const {signal} = new AbortController();
 /** Time passes at once: what is watched for a minute is not waited for. */
 const impatient = (session: Session): Session => ({...session, clock: {...session.clock, sleep: async () => undefined}});
 
-const confirmed = async (session: Session, way: UnlockWay): Promise<(running: Session) => Promise<Result<WriteOutcome>>> => {
-	const plan = await valueOf(rehearseUnlock(session, {
-		namespace: null, name: release, way, acknowledge: [],
+const confirmed = async (session: Session, way: UnlockStrategy): Promise<(running: Session) => Promise<Result<WriteOutcome>>> => {
+	const plan = await valueOf(planUnlock(session, {
+		namespace: null, name: release, strategy: way, acknowledge: [],
 	}, signal));
 	expect(plan.reasons).toEqual([]);
-	return async running => drained(executeUnlock(running, {plan, way}, signal));
+	return async running => drainSteps(executeUnlock(running, {plan, strategy: way}, signal));
 };
 
-type Stranger = {readonly does: string; readonly write: (trial: Trial, major: Major) => Promise<unknown>; readonly mend?: (trial: Trial, major: Major) => Promise<unknown>};
+type Stranger = {readonly does: string; readonly write: (trial: Trial, major: Major) => Promise<unknown>; readonly remedy?: (trial: Trial, major: Major) => Promise<unknown>};
 
 const strangers: readonly Stranger[] = [
 	{
 		does: 'Helm rolls back',
 		write: async (trial, major) => trial.helm(major, ['rollback', release, '1', '--history-max=0'], {mayFail: true}),
 		// The records are put back by themselves, the objects by Helm
-		mend: async (trial, major) => trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']),
+		remedy: async (trial, major) => trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']),
 	},
 	{does: 'kubectl labels the pending record', write: async trial => trial.kubectl(['label', 'secret', pending, 'touched=yes', '--overwrite'], {mayFail: true})},
 	{does: 'kubectl labels the deployed record', write: async trial => trial.kubectl(['label', 'secret', 'sh.helm.release.v1.api.v1', 'touched=yes', '--overwrite'], {mayFail: true})},
@@ -49,15 +49,15 @@ const strangers: readonly Stranger[] = [
 		does: 'another helm-triage marks it failed',
 		async write(trial, major) {
 			const session = impatient(await sessionFor(trial, major));
-			const plan = await valueOf(rehearseUnlock(session, {
-				namespace: null, name: release, way: 'failed', acknowledge: [],
+			const plan = await valueOf(planUnlock(session, {
+				namespace: null, name: release, strategy: 'failed', acknowledge: [],
 			}, signal));
-			return drained(executeUnlock(session, {plan, way: 'failed'}, signal));
+			return drainSteps(executeUnlock(session, {plan, strategy: 'failed'}, signal));
 		},
 	},
 ];
 
-const ways: readonly UnlockWay[] = ['deployed', 'failed'];
+const ways: readonly UnlockStrategy[] = ['deployed', 'failed'];
 
 describe.each([3, 4] as const)('with Helm %i', major => {
 	let trial: Trial;
@@ -75,7 +75,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 	});
 
 	/** The calls of a plan that nobody disturbs. */
-	const callsOf = async (way: UnlockWay): Promise<readonly string[]> => {
+	const callsOf = async (way: UnlockStrategy): Promise<readonly string[]> => {
 		await resetTo(trial, release, locked);
 		const session = impatient(await sessionFor(trial, major));
 		const names: string[] = [];
@@ -91,7 +91,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 	};
 
 	/** One run: a stranger writes before a call of ours that is another one each time, up to the last write. */
-	const race = async (index: number, way: UnlockWay, names: readonly string[]): Promise<void> => {
+	const race = async (index: number, way: UnlockStrategy, names: readonly string[]): Promise<void> => {
 		const stranger = strangers[index % strangers.length]!;
 		const at = (index * 7) % (names.lastIndexOf('rewrite') + 1);
 		await resetTo(trial, release, locked);
@@ -113,7 +113,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 		});
 		const result = await run(raced);
 		const now = await snapshots(trial, release);
-		await stranger.mend?.(trial, major);
+		await stranger.remedy?.(trial, major);
 		const what = `run ${index}: ${stranger.does} before call ${at}, ${names[at]}, of --to ${way}`;
 		const changed = new Set([...before.keys(), ...written.keys()]).values().filter(name => before.get(name)?.metadata.resourceVersion !== written.get(name)?.metadata.resourceVersion).toArray();
 		const contentIn = (records: ReadonlyMap<string, Snapshot>, name: string): unknown => {
@@ -134,7 +134,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 	};
 
 	it(`nothing that somebody else writes is lost, in ${Math.ceil(runs / 2)} runs`, {timeout: 60_000 + (runs * 30_000)}, async () => {
-		const calls = new Map<UnlockWay, readonly string[]>();
+		const calls = new Map<UnlockStrategy, readonly string[]>();
 		for (const way of ways) {
 			calls.set(way, await callsOf(way));
 		}

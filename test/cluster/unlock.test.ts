@@ -20,7 +20,7 @@ type Wanted = {readonly status: string; readonly description: string | null} | n
 
 type Case = {
 	readonly incident: string;
-	readonly way: Way;
+	readonly strategy: Way;
 	/** By revision: those that change. */
 	readonly changes: Readonly<Record<number, Wanted>>;
 };
@@ -30,17 +30,17 @@ const completed = (was: string): Wanted => ({status: 'deployed', description: `C
 const superseded: Wanted = {status: 'superseded', description: null};
 
 const cases: readonly Case[] = [
-	{incident: 'upgrade-killed', way: 'failed', changes: {2: failed('pending-upgrade')}},
-	{incident: 'upgrade-killed-in-hook', way: 'failed', changes: {2: failed('pending-upgrade')}},
-	{incident: 'upgrade-killed-in-hook', way: 'aside', changes: {2: null}},
-	{incident: 'install-killed', way: 'failed', changes: {1: failed('pending-install')}},
-	{incident: 'rollback-killed', way: 'failed', changes: {3: failed('pending-rollback')}},
-	{incident: 'lost-final-write', way: 'deployed', changes: {2: completed('pending-upgrade'), 1: superseded}},
-	{incident: 'lost-final-write', way: 'failed', changes: {2: failed('pending-upgrade')}},
-	{incident: 'rollback-final-write-lost', way: 'deployed', changes: {3: {status: 'deployed', description: null}, 2: superseded}},
-	{incident: 'newest-cut', way: 'aside', changes: {2: null}},
-	{incident: 'newest-empty', way: 'aside', changes: {2: null}},
-	{incident: 'newest-damaged', way: 'aside', changes: {2: null}},
+	{incident: 'upgrade-killed', strategy: 'failed', changes: {2: failed('pending-upgrade')}},
+	{incident: 'upgrade-killed-in-hook', strategy: 'failed', changes: {2: failed('pending-upgrade')}},
+	{incident: 'upgrade-killed-in-hook', strategy: 'aside', changes: {2: null}},
+	{incident: 'install-killed', strategy: 'failed', changes: {1: failed('pending-install')}},
+	{incident: 'rollback-killed', strategy: 'failed', changes: {3: failed('pending-rollback')}},
+	{incident: 'lost-final-write', strategy: 'deployed', changes: {2: completed('pending-upgrade'), 1: superseded}},
+	{incident: 'lost-final-write', strategy: 'failed', changes: {2: failed('pending-upgrade')}},
+	{incident: 'rollback-final-write-lost', strategy: 'deployed', changes: {3: {status: 'deployed', description: null}, 2: superseded}},
+	{incident: 'newest-cut', strategy: 'aside', changes: {2: null}},
+	{incident: 'newest-empty', strategy: 'aside', changes: {2: null}},
+	{incident: 'newest-damaged', strategy: 'aside', changes: {2: null}},
 ];
 
 const release = 'api';
@@ -123,17 +123,17 @@ const helmsGoOn = async (trial: Trial, major: Major, {changes}: Case, before: Re
 };
 
 describe.concurrent.each(majors)('a lock of Helm %i', major => {
-	it.for(sampleBy(cases, ({way}) => way))('$incident is ended by --to $way, put back, ended again, and both Helms go on', async told => {
+	it.for(sampleBy(cases, ({strategy: way}) => way))('$incident is ended by --to $way, put back, ended again, and both Helms go on', async told => {
 		await inTrial(async trial => {
 			await make(told.incident, trial, major);
-			if (told.way === 'deployed') {
+			if (told.strategy === 'deployed') {
 				// Complete is only what is live and ready
 				await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
 			}
 
 			const {plan, act, backups} = programOn(bundle, trial, major, release);
 			const before = await snapshots(trial, release);
-			const unlock = ['unlock', release, '--to', told.way, dead];
+			const unlock = ['unlock', release, '--to', told.strategy, dead];
 
 			const planned = await plan(unlock);
 			expect(planned.reasons).toEqual([]);

@@ -1,8 +1,8 @@
 /** Describes what scripts can rely on as named lists of strings, so that two versions can be compared. */
 import {readFileSync} from 'node:fs';
-import {acknowledgeable, stopCodes} from '../../source/core/plan/stops/stop.ts';
-import {problemExits} from '../../source/core/problem/problem.ts';
-import {faultCodes} from '../../source/core/record/fault.ts';
+import {acknowledgeableBlockerCodes, blockerCodes} from '../../source/core/plan/stops/stop.ts';
+import {exitCodesByError} from '../../source/core/problem/problem.ts';
+import {decodeErrorCodes} from '../../source/core/record/fault.ts';
 import {runCase, type Case} from './run-case.ts';
 
 /** Keys whose values come from a fixed set. Other strings are prose or user data, and only their type is pinned. */
@@ -32,10 +32,10 @@ export const describeJson = (value: unknown, path = ''): readonly string[] => {
 export const describeInterface = async (): Promise<ReadonlyMap<string, ReadonlySet<string>>> => {
 	// No set of scenarios produces every code, so these are read from the source.
 	const sections = new Map<string, Set<string>>([
-		['blocker codes', new Set(stopCodes)],
-		['blocker codes that can be acknowledged', new Set(acknowledgeable)],
-		['decode error codes', new Set(faultCodes)],
-		['exit codes', new Set(Object.entries(problemExits).map(([error, code]) => `${error} = ${code}`))],
+		['blocker codes', new Set(blockerCodes)],
+		['blocker codes that can be acknowledged', new Set(acknowledgeableBlockerCodes)],
+		['decode error codes', new Set(decodeErrorCodes)],
+		['exit codes', new Set(Object.entries(exitCodesByError).map(([error, code]) => `${error} = ${code}`))],
 	]);
 
 	for (const testCase of JSON.parse(readFileSync('fixtures/compatibility/cases.json', 'utf8')) as Case[]) {

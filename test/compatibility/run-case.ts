@@ -3,7 +3,7 @@ import {globSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {setImmediate} from 'node:timers/promises';
-import {composeLocal} from '../../source/composition-local.ts';
+import {createLocalSession} from '../../source/composition-local.ts';
 import {openScenario} from '../../source/composition.ts';
 import type {Clock} from '../../source/ports/clock.ts';
 import {sessionOptions} from '../build/session-options.ts';
@@ -57,7 +57,7 @@ const createRunner = async ({scenario, config}: Case, stateFolder: string): Prom
 		throw new Error(opened.problem.message);
 	}
 
-	const {files} = await composeLocal(options);
+	const {files} = await createLocalSession(options);
 	return async argv => cli(argv, {session: {...opened.value.session, files, cache: new Map()}}, {environment});
 };
 

@@ -34,7 +34,7 @@ const send = (request: IncomingMessage, response: ServerResponse, {status, body,
 const defaults: ApiServerOptions = {
 	tls: null,
 	tokens: null,
-	may: () => true,
+	checkAccess: () => true,
 	before: () => null,
 	aggregated: true,
 	now: Date.now,
@@ -78,7 +78,7 @@ const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups'])
 /** Starts a server on a free loopback port, with namespace `kube-system` in it. The caller closes it. */
 export const startApiServer = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer> => {
 	const all: ApiServerOptions = {...defaults, ...options};
-	const {tls, tokens, may, before, now} = all;
+	const {tls, tokens, checkAccess: may, before, now} = all;
 	const objects = createApiObjects(now);
 	const requests: ApiRequest[] = [];
 	let sockets = 0;

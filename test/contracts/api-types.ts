@@ -51,7 +51,7 @@ export type ApiServerOptions = {
 	readonly tls: ServerOptions | null;
 	/** Users by bearer token; null lets everybody in as `admin`. */
 	readonly tokens: Readonly<Record<string, string>> | null;
-	readonly may: (right: Right) => boolean;
+	readonly checkAccess: (right: Right) => boolean;
 	/** Sees every request first, and may answer it itself or wait. */
 	readonly before: (request: ApiRequest, index: number) => ApiReply | null | Promise<ApiReply | null>;
 	/** Discovery in the one-request form (1.26 and newer). */

@@ -3,7 +3,7 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {ObjectName} from '../../source/core/manifest/address.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
-import type {Cluster, ListQuery, LiveAnswer} from '../../source/ports/cluster.ts';
+import type {Cluster, ListQuery, ResourceLookup} from '../../source/ports/cluster.ts';
 import type {ApiKind} from './api-types.ts';
 
 /** An object as the API server shows it. */
@@ -115,9 +115,9 @@ const name = (apiVersion: string, kind: string, namespace: string | null, last: 
 const configMap = (namespace: string | null, last: string): ObjectName => name('v1', 'ConfigMap', namespace, last);
 
 /** Answers in few words: what was found, or the problem's code. */
-const told = (answers: ReadonlyArray<Result<LiveAnswer>>): readonly string[] => answers.map(answer => answer.ok ? answer.value.found : answer.problem.code);
+const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] => answers.map(answer => answer.ok ? answer.value.found : answer.problem.code);
 
-const valueOf = (answer: Result<LiveAnswer> | undefined): JsonValue => answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
+const valueOf = (answer: Result<ResourceLookup> | undefined): JsonValue => answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
 
 /** Runs the contract on one adapter. */
 export const clusterContract = (adapter: string, hold: (held: readonly HeldObject[]) => Promise<HeldCluster>): void => {
@@ -260,7 +260,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 
 		describe('looking', () => {
 			it('gives what an object says of itself', async () => {
-				expect(await held.cluster.look(configMap('shop', 'settings'), never)).toEqual({
+				expect(await held.cluster.getMetadata(configMap('shop', 'settings'), never)).toEqual({
 					ok: true,
 					value: {
 						uid: objects[2]!.metadata.uid,
@@ -278,8 +278,8 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 
 			it('finds nothing where there is none, and in a folder where nobody knows a problem', async () => {
-				expect(await held.cluster.look(configMap('shop', 'gone'), never)).toEqual({ok: true, value: null});
-				expect(await held.cluster.look(configMap('empty', 'gone'), never)).toMatchObject(held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: null});
+				expect(await held.cluster.getMetadata(configMap('shop', 'gone'), never)).toEqual({ok: true, value: null});
+				expect(await held.cluster.getMetadata(configMap('empty', 'gone'), never)).toMatchObject(held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: null});
 			});
 		});
 
@@ -333,12 +333,12 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			] as const;
 
 			it('answers each question in its place, and a folder none', async () => {
-				const may = await held.cluster.may(questions, never);
+				const may = await held.cluster.checkAccess(questions, never);
 				expect(may).toMatchObject(held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: [true, true, true]});
 			});
 
 			it('stops when the signal aborts', async () => {
-				expect(await held.cluster.may(questions, AbortSignal.abort())).toMatchObject({ok: false, problem: {code: held.isFolder ? 'not-found' : 'interrupted'}});
+				expect(await held.cluster.checkAccess(questions, AbortSignal.abort())).toMatchObject({ok: false, problem: {code: held.isFolder ? 'not-found' : 'interrupted'}});
 			});
 		});
 
@@ -356,7 +356,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 		describe('who it is and what it serves', () => {
 			it('is told by a cluster, and not by a folder', async () => {
 				const discovery = await held.cluster.discover(never);
-				expect(discovery).toMatchObject(held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: {unanswered: []}});
+				expect(discovery).toMatchObject(held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: {unavailableGroups: []}});
 				expect(await held.cluster.identity(never)).toMatchObject({ok: true, value: {namespace: sessionNamespace, uid: held.isFolder ? null : expect.any(String) as string}});
 			});
 		});

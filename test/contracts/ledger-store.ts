@@ -1,10 +1,10 @@
 /** What every store of records must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {Driver, StoredObject} from '../../source/core/object/stored-object.ts';
+import type {StorageDriver, StoredObject} from '../../source/core/object/stored-object.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import {encodeRelease} from '../../source/core/record/encode.ts';
-import type {LedgerListing, LedgerScope, LedgerStore} from '../../source/ports/ledger-store.ts';
+import type {ReleaseRecordListing, ReleaseRecordFilter, ReleaseStore} from '../../source/ports/ledger-store.ts';
 
 /** An object as the API server shows it. */
 export type ApiObject = {
@@ -26,7 +26,7 @@ export type ApiObject = {
 
 /** A store that holds the suite's objects, and the hand of somebody else. */
 export type HeldStore = {
-	readonly store: LedgerStore;
+	readonly store: ReleaseStore;
 	/** The object as the store's server has it: a real one gives identifiers, times and writers of its own. */
 	readonly seen?: (object: ApiObject) => ApiObject;
 	/** Deletes an object behind the store's back. */
@@ -35,7 +35,7 @@ export type HeldStore = {
 };
 
 /** Makes a store of the given objects; `driver` is the one that all of them have. */
-export type HoldObjects = (objects: readonly ApiObject[], driver: Exclude<Driver, 'sql'>) => Promise<HeldStore>;
+export type HoldObjects = (objects: readonly ApiObject[], driver: Exclude<StorageDriver, 'sql'>) => Promise<HeldStore>;
 
 type Wanted = {readonly namespace: string; readonly name: string; readonly revision: number; readonly status: string};
 
@@ -85,7 +85,7 @@ const payloadOf = ({namespace, name, revision, status}: Wanted): string => {
 };
 
 /** Objects made by one hand: times and resourceVersions grow with their position. */
-const objectOf = (driver: Exclude<Driver, 'sql'>, index: number, one: Wanted): ApiObject => ({
+const objectOf = (driver: Exclude<StorageDriver, 'sql'>, index: number, one: Wanted): ApiObject => ({
 	apiVersion: 'v1',
 	kind: driver === 'secret' ? 'Secret' : 'ConfigMap',
 	metadata: {
@@ -122,14 +122,14 @@ const objectOf = (driver: Exclude<Driver, 'sql'>, index: number, one: Wanted): A
 });
 
 /** The objects that a held store has at the start. */
-export const heldObjects = (driver: Exclude<Driver, 'sql'>): readonly ApiObject[] => wanted.map((one, index) => objectOf(driver, index, one));
+export const heldObjects = (driver: Exclude<StorageDriver, 'sql'>): readonly ApiObject[] => wanted.map((one, index) => objectOf(driver, index, one));
 
 const never = new AbortController().signal;
 
-type Listed = {readonly partials: readonly LedgerListing[]; readonly result: Result<LedgerListing>};
+type Listed = {readonly partials: readonly ReleaseRecordListing[]; readonly result: Result<ReleaseRecordListing>};
 
-const drain = async (store: LedgerStore, scope: LedgerScope, signal = never): Promise<Listed> => {
-	const partials: LedgerListing[] = [];
+const drain = async (store: ReleaseStore, scope: ReleaseRecordFilter, signal = never): Promise<Listed> => {
+	const partials: ReleaseRecordListing[] = [];
 	const steps = store.list(scope, signal);
 	for (;;) {
 		const step = await steps.next();
@@ -143,7 +143,7 @@ const drain = async (store: LedgerStore, scope: LedgerScope, signal = never): Pr
 	}
 };
 
-const listed = async (store: LedgerStore, scope: LedgerScope): Promise<LedgerListing> => {
+const listed = async (store: ReleaseStore, scope: ReleaseRecordFilter): Promise<ReleaseRecordListing> => {
 	const {result} = await drain(store, scope);
 	if (!result.ok) {
 		throw new Error(result.problem.message);
@@ -154,7 +154,7 @@ const listed = async (store: LedgerStore, scope: LedgerScope): Promise<LedgerLis
 
 const placesOf = (objects: readonly StoredObject[]): readonly string[] => objects.map(({namespace, name}) => `${namespace ?? ''}/${name}`).toSorted();
 
-const everything: LedgerScope = {namespace: null, name: null};
+const everything: ReleaseRecordFilter = {namespace: null, name: null};
 
 /** Runs the suite for both drivers on one kind of store. */
 export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void => {
@@ -165,7 +165,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 
 		const seen = (object: ApiObject): ApiObject => held.seen?.(object) ?? object;
 
-		const heldAgain = async (replaced: readonly ApiObject[]): Promise<LedgerStore> => {
+		const heldAgain = async (replaced: readonly ApiObject[]): Promise<ReleaseStore> => {
 			await held.close();
 			held = await hold(replaced, driver);
 			return held.store;
@@ -180,7 +180,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 		});
 
 		it('lists the records of all namespaces', async () => {
-			const {objects: found, unread, narrowedTo} = await listed(held.store, everything);
+			const {objects: found, readErrors: unread, narrowedTo} = await listed(held.store, everything);
 			expect(placesOf(found)).toEqual([
 				'payments/sh.helm.release.v1.api.v1',
 				'payments/sh.helm.release.v1.api.v2',

@@ -1,15 +1,15 @@
 /** What every writer of records must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
 import {Buffer} from 'node:buffer';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {Driver, StoredRecord} from '../../source/core/object/stored-object.ts';
-import type {LedgerStore} from '../../source/ports/ledger-store.ts';
-import type {LedgerWriter} from '../../source/ports/ledger-writer.ts';
+import type {StorageDriver, StoredRecord} from '../../source/core/object/stored-object.ts';
+import type {ReleaseStore} from '../../source/ports/ledger-store.ts';
+import type {ReleaseRecordWriter} from '../../source/ports/ledger-writer.ts';
 import {heldObjects, type ApiObject} from './ledger-store.ts';
 
 /** A writer, the store that reads the same records, and the hand of somebody else. */
 export type HeldWriter = {
-	readonly writer: LedgerWriter;
-	readonly store: LedgerStore;
+	readonly writer: ReleaseRecordWriter;
+	readonly store: ReleaseStore;
 	/** Writes an object anew behind the writer's back, with another resourceVersion. */
 	readonly touch: (object: ApiObject) => Promise<void>;
 	/** Deletes an object behind the writer's back. */
@@ -18,7 +18,7 @@ export type HeldWriter = {
 };
 
 /** Makes a writer over the given objects; `driver` is the one that all of them have. */
-export type HoldWriter = (objects: readonly ApiObject[], driver: Exclude<Driver, 'sql'>) => Promise<HeldWriter>;
+export type HoldWriter = (objects: readonly ApiObject[], driver: Exclude<StorageDriver, 'sql'>) => Promise<HeldWriter>;
 
 const {signal} = new AbortController();
 

@@ -1,16 +1,16 @@
 /** What every writer of live objects must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {ObjectChange} from '../../source/core/plan/types.ts';
-import {changeOf} from '../../source/core/plan/writes/object-patch.ts';
+import {buildFieldChange} from '../../source/core/plan/writes/object-patch.ts';
 import {isMapping} from '../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Cluster} from '../../source/ports/cluster.ts';
-import type {ObjectWriter} from '../../source/ports/object-writer.ts';
+import type {ResourceWriter} from '../../source/ports/object-writer.ts';
 import type {ApiObject} from './api-types.ts';
 
 /** A writer, what reads the same objects, and the hand of somebody else. */
 export type HeldObjects = {
-	readonly objects: ObjectWriter;
+	readonly objects: ResourceWriter;
 	readonly cluster: Cluster;
 	/** Writes an object anew behind the writer's back, with another resourceVersion. */
 	readonly touch: (object: ApiObject) => Promise<void>;
@@ -79,7 +79,7 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			return answer.value.found === 'here' ? answer.value.value : null;
 		};
 
-		const changes = (...wanted: readonly Wanted[]): readonly ObjectChange[] => wanted.map(([keys, to]) => changeOf(live, keys, to)!);
+		const changes = (...wanted: readonly Wanted[]): readonly ObjectChange[] => wanted.map(([keys, to]) => buildFieldChange(live, keys, to)!);
 
 		const content = (...wanted: readonly Wanted[]) => ({changes: changes(...wanted), disowned: [], owned: []});
 
@@ -119,7 +119,7 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(written.ok && managersOf(written.value)).not.toContain('kubectl-client-side-apply');
 			expect(written.ok && managersOf(written.value)).toContain('somebody');
 			const now = await readAgain(settings);
-			const back = await world.objects.patch(now, {changes: [changeOf(now, ['metadata', 'labels', 'a'], null)!], disowned: [{manager: 'helm-triage', operation: 'Update'}], owned: [entry('kubectl-client-side-apply', 'Update')]});
+			const back = await world.objects.patch(now, {changes: [buildFieldChange(now, ['metadata', 'labels', 'a'], null)!], disowned: [{manager: 'helm-triage', operation: 'Update'}], owned: [entry('kubectl-client-side-apply', 'Update')]});
 			expect(back.ok && managersOf(back.value)).toContain('kubectl-client-side-apply');
 			expect(metadataOf(await readAgain(settings))['labels']).toEqual({team: 'payments'});
 		});
@@ -160,7 +160,7 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(await world.objects.remove(before, 'Background')).toEqual({ok: true, value: null});
 			const leaving = await readAgain(held);
 			expect(metadataOf(leaving)['deletionTimestamp']).toMatch(/^\d{4}-/v);
-			const freed = await world.objects.patch(leaving, {changes: [changeOf(leaving, ['metadata', 'finalizers'], null)!], disowned: [], owned: []});
+			const freed = await world.objects.patch(leaving, {changes: [buildFieldChange(leaving, ['metadata', 'finalizers'], null)!], disowned: [], owned: []});
 			expect(freed).toMatchObject({ok: true});
 			expect(await readAgain(held)).toBe(null);
 		});

@@ -1,14 +1,14 @@
 import {fileURLToPath} from 'node:url';
 import {openDirectory} from '../../source/adapters/directory/open.ts';
-import {createMemoryWorld, type MemoryWorld} from '../../source/adapters/memory/world.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../source/adapters/memory/world.ts';
 import {readInput} from '../../source/adapters/node/read-input.ts';
-import {noConfig} from '../../source/core/config/types.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {Scenario} from '../../source/ports/scenario.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {manualClock, type ManualClock} from './manual-clock.ts';
 
-export type DemoSession = {readonly session: Session; readonly clock: ManualClock; readonly memory: MemoryWorld};
+export type DemoSession = {readonly session: Session; readonly clock: ManualClock; readonly memory: MemoryBackend};
 
 const load = async (name: string): Promise<Scenario> => {
 	const folder = fileURLToPath(new URL(`../../fixtures/scenarios/${name}`, import.meta.url));
@@ -39,13 +39,13 @@ const loadOnce = async (name: string): Promise<Scenario> => {
 export const demoSession = async (changes: Partial<Session> = {}, edit: (scenario: Scenario) => Scenario = scenario => scenario, name = 'demo'): Promise<DemoSession> => {
 	const scenario = edit(await loadOnce(name));
 	const clock = manualClock();
-	const memory = createMemoryWorld(scenario, {clock, namespace: null, driver: null});
+	const memory = createMemoryBackend(scenario, {clock, namespace: null, driver: null});
 	return {
 		clock,
 		memory,
 		session: {
-			world: 'demo',
-			place: {
+			backend: 'demo',
+			location: {
 				context: scenario.context, server: scenario.server, namespace: scenario.namespace, allNamespaces: true, mark: 'DEMO', helmFlags: [],
 			},
 			driver: null,
@@ -58,8 +58,8 @@ export const demoSession = async (changes: Partial<Session> = {}, edit: (scenari
 			files: memory.files,
 			redactor: createRedactor(new TextEncoder().encode('frames')),
 			cache: new Map(),
-			config: noConfig,
-			ownFlags: ['--demo'],
+			config: defaultConfig,
+			connectionFlags: ['--demo'],
 			readOnly: false,
 			staleAfter: 900,
 			// A clock that stands would watch for ever

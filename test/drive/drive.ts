@@ -1,9 +1,9 @@
 /** Drives the real terminal UI in words: open it, see words, press verbs, type. Waits for the terminal to have drawn, never for time. */
 import type {ExitCode} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import type {Verb} from '../../source/tui/keys/table.ts';
-import {start} from '../../source/tui/start.tsx';
-import type {Size} from '../../source/tui/state/size.ts';
+import type {KeyCommand} from '../../source/tui/keys/table.ts';
+import {startTui} from '../../source/tui/start.tsx';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 import {bytesOf, keyOf} from './keys.ts';
 import {virtualTerminal, type VirtualTerminal} from './virtual-terminal.ts';
 
@@ -14,14 +14,14 @@ export type Driver = {
 	/** Waits until the screen holds none of these words. */
 	readonly gone: (...words: readonly string[]) => Promise<void>;
 	/** Presses the key of each verb. */
-	readonly press: (...verbs: readonly Verb[]) => void;
+	readonly press: (...verbs: readonly KeyCommand[]) => void;
 	/** Types text and keys as one chunk, as a slow link delivers them: `\r` is Enter. */
 	readonly type: (text: string) => void;
 	/** Presses a key by its name. */
 	readonly key: (name: string) => void;
 	/** The screen as text, once nothing is left to be drawn. */
 	readonly frame: () => Promise<string>;
-	readonly resize: (size: Size) => void;
+	readonly resize: (size: TerminalSize) => void;
 	/** Leaves the UI, whatever it shows, and gives its exit code. */
 	readonly close: () => Promise<ExitCode>;
 	/** Settles when the UI has ended. */
@@ -29,18 +29,18 @@ export type Driver = {
 };
 
 type Options = {
-	readonly size?: Size;
+	readonly size?: TerminalSize;
 	readonly environment?: Readonly<Record<string, string>>;
 	/** Real milliseconds after which a wait is given up, with the screen in the message: more where a real Helm is waited for. */
-	readonly patience?: number;
+	readonly signalGracePeriodMs?: number;
 };
 
 const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 
 /** Opens the terminal UI on a session, in a terminal of its own. */
-export const open = (session: Session, {size = {columns: 80, rows: 24}, environment = utf8, patience = 20_000}: Options = {}): Driver => {
+export const open = (session: Session, {size = {columns: 80, rows: 24}, environment = utf8, signalGracePeriodMs: patience = 20_000}: Options = {}): Driver => {
 	const terminal = virtualTerminal(size);
-	const running = start(session, {environment}, {
+	const running = startTui(session, {environment}, {
 		stdout: terminal.stdout, stdin: terminal.stdin, environment, maxFps: 1000,
 	});
 	const run = {over: false};

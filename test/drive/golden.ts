@@ -1,7 +1,7 @@
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import type {Size} from '../../source/tui/state/size.ts';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 
 const folder = path.join(import.meta.dirname, '../frames');
 
@@ -12,7 +12,7 @@ The frame that a screen should show, as it was looked at and kept in `test/frame
 
 With `RENEW_FRAMES=1` the given frame is written there first; look at what changed before it is committed. A frame that was never kept gives null.
 */
-export const keptFrame = (name: string, {columns, rows}: Size, frame: string): string | null => {
+export const keptFrame = (name: string, {columns, rows}: TerminalSize, frame: string): string | null => {
 	const file = path.join(folder, `${columns}x${rows}`, `${name}.txt`);
 	if (isRenewing) {
 		mkdirSync(path.dirname(file), {recursive: true});

@@ -1,4 +1,4 @@
-import {keyTable, type Verb} from '../../source/tui/keys/table.ts';
+import {keyTable, type KeyCommand} from '../../source/tui/keys/table.ts';
 
 const escape = '\u{1B}';
 
@@ -31,4 +31,4 @@ export const bytesOf = (name: string): string => {
 };
 
 /** The first key of a verb: tests say what they do, not which key does it. */
-export const keyOf = (verb: Verb): string => keyTable[verb].keys[0];
+export const keyOf = (verb: KeyCommand): string => keyTable[verb].keys[0];

@@ -1,7 +1,7 @@
 /** A terminal of a given size without a terminal: what is written goes into xterm's own emulator, what is typed comes out of a stub of standard input. */
 import {Readable, Writable} from 'node:stream';
 import headless from '@xterm/headless';
-import type {Size} from '../../source/tui/state/size.ts';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 
 export type VirtualTerminal = {
 	readonly stdout: NodeJS.WriteStream;
@@ -13,7 +13,7 @@ export type VirtualTerminal = {
 	/** Calls back whenever the emulator has taken in what was written; the returned function ends that. */
 	readonly onDrawn: (listener: () => void) => () => void;
 	readonly send: (bytes: string) => void;
-	readonly resize: (size: Size) => void;
+	readonly resize: (size: TerminalSize) => void;
 	/** Whether the alternate screen is shown. */
 	readonly isAlternate: () => boolean;
 	readonly isRaw: () => boolean;
@@ -24,7 +24,7 @@ const nothing = (): void => {
 };
 
 /** Makes a terminal of so many columns and rows. */
-export const virtualTerminal = (size: Size): VirtualTerminal => {
+export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 	// A terminal driver turns each line feed into a return and a line feed, also in raw mode.
 	const terminal = new headless.Terminal({
 		cols: size.columns, rows: size.rows, allowProposedApi: true, scrollback: 0, convertEol: true,

@@ -1,11 +1,11 @@
 /** Two revisions of a release, marked in its history and looked at side by side. */
 import {describe, it} from 'vitest';
-import type {Size} from '../../source/tui/state/size.ts';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import type {Driver} from '../drive/drive.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 
-const usual: Size = {columns: 80, rows: 24};
+const usual: TerminalSize = {columns: 80, rows: 24};
 
 const history = async (scenario: string, size = usual): Promise<Driver> => {
 	const {session} = await demoSession({}, undefined, scenario);

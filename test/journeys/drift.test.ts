@@ -1,13 +1,13 @@
 /** A release whose objects were edited by hand, looked at in the terminal: what differs, who did it, how the objects do. */
 import {describe, expect, it} from 'vitest';
-import type {Size} from '../../source/tui/state/size.ts';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import type {Driver} from '../drive/drive.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 
-const usual: Size = {columns: 100, rows: 40};
+const usual: TerminalSize = {columns: 100, rows: 40};
 
-const opened = async (scenario: string, {size = usual, ...changes}: Parameters<typeof demoSession>[0] & {readonly size?: Size} = {}): Promise<Driver> => {
+const opened = async (scenario: string, {size = usual, ...changes}: Parameters<typeof demoSession>[0] & {readonly size?: TerminalSize} = {}): Promise<Driver> => {
 	const {session} = await demoSession(changes, undefined, scenario);
 	const ui = openInTest(session, {size});
 	await ui.see('payments/api');

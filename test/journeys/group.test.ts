@@ -1,6 +1,6 @@
 /** Five releases are marked, rehearsed as one, run with a failure in the middle, stopped, and gone on with. */
 import {describe, expect, it} from 'vitest';
-import {noConfig} from '../../source/core/config/types.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import {ok, type Result} from '../../source/core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';
 import {demoSession, type DemoSession} from '../drive/demo-session.ts';
@@ -17,7 +17,7 @@ const dependencies = new Map([
 
 /** The demo, whose Helm fails at some releases before it writes anything. */
 const demoWith = async (broken: ReadonlySet<string>): Promise<DemoSession> => {
-	const demo = await demoSession({config: {...noConfig, dependencies}});
+	const demo = await demoSession({config: {...defaultConfig, dependencies}});
 	const {helm} = demo.memory;
 	const failing: HelmRunner = {
 		...helm!,

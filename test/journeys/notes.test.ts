@@ -1,6 +1,6 @@
 import {describe, it} from 'vitest';
 import {parseConfig} from '../../source/core/config/parse.ts';
-import {noConfig} from '../../source/core/config/types.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 import {openRelease} from '../drive/walk.ts';
@@ -8,7 +8,7 @@ import {openRelease} from '../drive/walk.ts';
 describe('what a team has to say on a row', () => {
 	it('stands with the finding, and first on the page of the runbook', async () => {
 		const note = {note: 'Ask in #deploys first.\nThe night batch holds this lock.', links: ['https://wiki.example.com/locks'], commands: ['kubectl get pods --namespace=ci']};
-		const {session} = await demoSession({config: {...noConfig, runbook: new Map([['stale-upgrade-lock', note]])}});
+		const {session} = await demoSession({config: {...defaultConfig, runbook: new Map([['stale-upgrade-lock', note]])}});
 		const ui = openInTest(session);
 		await ui.see('cut off, last good 1');
 		await openRelease(ui, 'payments/api');
@@ -25,7 +25,7 @@ describe('a rule for drift', () => {
     - {target: {kind: ConfigMap, name: orders-config}, paths: [""], reason: Ours alone.}
     - {target: {kind: Deployment}, paths: [/spec/replicaz]}
 `, {file: 'config.yaml', rows: []});
-		const {session} = await demoSession({config: config.ok ? config.value : noConfig});
+		const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 		const ui = openInTest(session);
 		await ui.see('cut off, last good 1');
 		await openRelease(ui, 'shop/orders');

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../source/core/record/types.ts';
-import type {ScenarioObject} from '../../source/ports/scenario.ts';
+import type {ScenarioResource} from '../../source/ports/scenario.ts';
 import {configMaps, marks, objectOf, recordOf, type Told} from '../core/plan/release.ts';
 import {demoSession, type DemoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
@@ -14,7 +14,7 @@ const told: readonly Told[] = [
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
-const live = (apiVersion: string, kind: string, name: string, {metadata = {}, ...rest}: Parts & {readonly metadata?: Parts} = {}): ScenarioObject => ({
+const live = (apiVersion: string, kind: string, name: string, {metadata = {}, ...rest}: Parts & {readonly metadata?: Parts} = {}): ScenarioResource => ({
 	apiVersion,
 	kind,
 	namespace: 'shop',

@@ -1,6 +1,6 @@
 import {describe, it} from 'vitest';
 import {parseConfig} from '../../source/core/config/parse.ts';
-import {noConfig} from '../../source/core/config/types.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import type {Driver} from '../drive/drive.ts';
 import {openInTest} from '../drive/open-in-test.ts';
@@ -8,7 +8,7 @@ import {openRelease} from '../drive/walk.ts';
 
 const openWith = async (text: string): Promise<Driver> => {
 	const config = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
-	const {session} = await demoSession({config: config.ok ? config.value : noConfig});
+	const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 	const ui = openInTest(session);
 	await ui.see('cut off, last good 1');
 	return ui;

@@ -1,12 +1,12 @@
 import {describe, it} from 'vitest';
 import {fail, ok} from '../../source/core/problem/problem.ts';
-import type {LedgerListing} from '../../source/ports/ledger-store.ts';
+import type {ReleaseRecordListing} from '../../source/ports/ledger-store.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import {openInTest} from '../drive/open-in-test.ts';
 
 /** The demo's session with a store whose listings go through `change`. */
-const listingWith = async (change: (listing: LedgerListing) => ReturnType<typeof ok<LedgerListing>> | ReturnType<typeof fail>): Promise<Session> => {
+const listingWith = async (change: (listing: ReleaseRecordListing) => ReturnType<typeof ok<ReleaseRecordListing>> | ReturnType<typeof fail>): Promise<Session> => {
 	const {session} = await demoSession();
 	return {
 		...session,
@@ -55,7 +55,7 @@ describe('what may not be read', () => {
 		const ui = openInTest(await listingWith(listing => ok({
 			...listing,
 			narrowedTo: 'payments',
-			unread: [fail('forbidden', 'Cannot list Secrets in all namespaces: your user may not.').problem],
+			readErrors: [fail('forbidden', 'Cannot list Secrets in all namespaces: your user may not.').problem],
 		})));
 		await ui.see('Cannot list Secrets in all namespaces', 'Only namespace payments is shown', 'payments/api');
 	});

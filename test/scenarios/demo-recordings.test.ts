@@ -3,14 +3,14 @@ import {Buffer} from 'node:buffer';
 import {gunzipSync} from 'node:zlib';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {adaptRelease, type AdaptedRelease} from '../../scripts/demo/adapt-release.ts';
-import {createIdentifiers} from '../../scripts/demo/identifiers.ts';
-import {createMoves} from '../../scripts/demo/moves.ts';
-import {renameText} from '../../scripts/demo/names.ts';
-import type {Adaptation, ApiObject} from '../../scripts/demo/objects.ts';
+import {createIdentifierMapper} from '../../scripts/demo/identifiers.ts';
+import {createTimeShifter} from '../../scripts/demo/moves.ts';
+import {replaceRecordedNames} from '../../scripts/demo/names.ts';
+import type {DemoTransform, ApiObject} from '../../scripts/demo/objects.ts';
 import {readRecording} from '../../scripts/demo/recording.ts';
-import {adaptBody, revisionOf} from '../../scripts/demo/records.ts';
-import {releases} from '../../scripts/demo/releases.ts';
-import {now} from '../../scripts/demo/times.ts';
+import {adaptBody, getRevisionLabel} from '../../scripts/demo/records.ts';
+import {demoReleases} from '../../scripts/demo/releases.ts';
+import {demoNow} from '../../scripts/demo/times.ts';
 import {runCli} from '../cli/host.ts';
 
 const bodyOf = ({kind, data}: ApiObject): string => {
@@ -18,7 +18,7 @@ const bodyOf = ({kind, data}: ApiObject): string => {
 	return gunzipSync(Buffer.from(kind === 'Secret' ? Buffer.from(stored, 'base64').toString() : stored, 'base64')).toString();
 };
 
-const isBroken = (release: {readonly name: string}, record: ApiObject): boolean => release.name === 'crm' && revisionOf(record) === 2;
+const isBroken = (release: {readonly name: string}, record: ApiObject): boolean => release.name === 'crm' && getRevisionLabel(record) === 2;
 
 /** Base64 inside of a body, such as templates and files of the chart, as what it holds. */
 const unfolded = (json: string): string => json.replaceAll(/"data":"(?<encoded>[\w+\/]+={0,2})"/gv, (_match, encoded: string) => Buffer.from(encoded, 'base64').toString());
@@ -28,9 +28,9 @@ const wordsLeft = (text: string): readonly string[] => text.match(/(?<![\dA-Za-z
 
 const nameless = (text: string): string => text.replaceAll(/kube-api-access-[\da-z]{5}|team\W+payments\b/gv, '');
 
-let adapted: ReadonlyArray<AdaptedRelease & {readonly release: typeof releases[number]}>;
+let adapted: ReadonlyArray<AdaptedRelease & {readonly release: typeof demoReleases[number]}>;
 beforeAll(async () => {
-	adapted = await Promise.all(releases.map(async (release, index) => ({...await adaptRelease(release, index + 1), release})));
+	adapted = await Promise.all(demoReleases.map(async (release, index) => ({...await adaptRelease(release, index + 1), release})));
 });
 
 describe('a name', () => {
@@ -50,13 +50,13 @@ describe('a name', () => {
 		['payments.example.test/v1', 'payments.example.test/v1'],
 		['data:\n  team: "payments"\n', 'data:\n  team: "payments"\n'],
 	])('in %j is replaced as a whole word', (before, after) => {
-		expect(renameText(before, names)).toBe(after);
+		expect(replaceRecordedNames(before, names)).toBe(after);
 	});
 });
 
 describe('a moment', () => {
 	const recorded = [{revision: 1, created: '2026-11-02T02:33:05Z'}, {revision: 2, created: '2026-11-02T02:33:07Z'}];
-	const moves = createMoves(recorded, {revisions: ['2d', '41m'], after: '5m', afterFrom: '2026-11-02T02:33:09Z'});
+	const moves = createTimeShifter(recorded, {revisions: ['2d', '41m'], after: '5m', afterFrom: '2026-11-02T02:33:09Z'});
 
 	it('goes with the revision that was the newest then, and keeps its fraction', () => {
 		expect(moves.time('2026-11-02T02:33:06.5Z')).toBe('2026-10-31T03:14:10.5Z');
@@ -73,7 +73,7 @@ describe('a moment', () => {
 	});
 
 	it('needs an age for each revision', () => {
-		expect(() => createMoves(recorded, {revisions: ['1d']})).toThrow('The recording has 2 revisions, its life 1');
+		expect(() => createTimeShifter(recorded, {revisions: ['1d']})).toThrow('The recording has 2 revisions, its life 1');
 	});
 });
 
@@ -92,9 +92,9 @@ describe('every release of the demo', () => {
 			const sound = records.filter(record => !isBroken(release, record));
 			for (const record of sound) {
 				const {name, namespace, version} = JSON.parse(bodyOf(record)) as Readonly<Record<string, unknown>>;
-				expect({name, namespace, version}).toEqual({name: release.name, namespace: release.namespace, version: revisionOf(record)});
+				expect({name, namespace, version}).toEqual({name: release.name, namespace: release.namespace, version: getRevisionLabel(record)});
 				expect(record.metadata).toMatchObject({
-					name: `sh.helm.release.v1.${release.name}.v${revisionOf(record)}`,
+					name: `sh.helm.release.v1.${release.name}.v${getRevisionLabel(record)}`,
 					namespace: release.namespace,
 					labels: {name: release.name, owner: 'helm'},
 				});
@@ -105,24 +105,24 @@ describe('every release of the demo', () => {
 	it('is no younger than the present', () => {
 		for (const {release, records, objects} of adapted) {
 			const times = JSON.stringify([records, objects]).match(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/gv)!;
-			expect(times.filter(time => Date.parse(time) > now), release.name).toEqual([]);
+			expect(times.filter(time => Date.parse(time) > demoNow), release.name).toEqual([]);
 		}
 	});
 
 	it('keeps every byte that is neither a name nor a time', async () => {
-		for (const {recording, revisions} of releases) {
+		for (const {recording, revisions} of demoReleases) {
 			const {records} = await readRecording(recording);
-			const recorded = records.map(record => ({revision: revisionOf(record), created: record.metadata.creationTimestamp})).toSorted((one, other) => one.revision - other.revision);
-			const still: Adaptation = {
+			const recorded = records.map(record => ({revision: getRevisionLabel(record), created: record.metadata.creationTimestamp})).toSorted((one, other) => one.revision - other.revision);
+			const still: DemoTransform = {
 				names: {namespace: 'payments', name: 'api'},
-				moves: createMoves(recorded, {revisions: revisions.map((_, index) => `${(now - Date.parse(recorded[index]!.created)) / 1000}s`)}),
-				identifiers: createIdentifiers(recording, 1),
+				moves: createTimeShifter(recorded, {revisions: revisions.map((_, index) => `${(demoNow - Date.parse(recorded[index]!.created)) / 1000}s`)}),
+				identifiers: createIdentifierMapper(recording, 1),
 				writer: null,
 			};
-			const sound = records.filter(record => recording !== 'newest-cut-helm3' || revisionOf(record) !== 2);
+			const sound = records.filter(record => recording !== 'newest-cut-helm3' || getRevisionLabel(record) !== 2);
 			for (const record of sound) {
 				const body = bodyOf(record);
-				expect(adaptBody(body, still, still.moves.partOf(revisionOf(record)))).toBe(body);
+				expect(adaptBody(body, still, still.moves.partOf(getRevisionLabel(record)))).toBe(body);
 			}
 		}
 	});

@@ -6,7 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {openScenario} from '../../source/composition.ts';
-import {rollbackCommand} from '../../source/core/command/command.ts';
+import {buildHelmRollbackCommand} from '../../source/core/command/command.ts';
 import type {History} from '../../source/core/ledger/types.ts';
 import type {Triage} from '../../source/core/runbook/types.ts';
 import type {Session} from '../../source/ports/session.ts';
@@ -77,7 +77,7 @@ describe('the folder', () => {
 describe('the list', () => {
 	it('has every release, checked against its newest record', async () => {
 		const {rows, listing} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
-		expect(listing.unread).toEqual([]);
+		expect(listing.readErrors).toEqual([]);
 		expect(Object.fromEntries(rows.map(({namespace, name, revision, status}) => [`${namespace}/${name}`, `${revision} ${status}`]))).toEqual({
 			'batch/reports': '2 uninstalled',
 			'data/archive': '3 pending-rollback',
@@ -225,9 +225,9 @@ describe('credentials in the demo', () => {
 });
 
 describe('a rollback in the demo', () => {
-	const rollBack = async ({helm, place}: Session, namespace: string, release: string, to: number): Promise<readonly string[]> => {
+	const rollBack = async ({helm, location: place}: Session, namespace: string, release: string, to: number): Promise<readonly string[]> => {
 		const found = await helm!.find(never);
-		const [, ...arguments_] = rollbackCommand({
+		const [, ...arguments_] = buildHelmRollbackCommand({
 			helm: found.ok ? found.value : null,
 			release,
 			namespace,

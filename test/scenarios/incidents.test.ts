@@ -2,7 +2,7 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {rows} from '../../source/core/runbook/rows.ts';
+import {runbookRules} from '../../source/core/runbook/rows.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {listReleases} from '../../source/use-cases/list-releases.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
@@ -23,7 +23,7 @@ const expectedOf = (name: string): Expected => JSON.parse(readFileSync(path.join
 
 const open = async (name: string): Promise<Session> => composed({from: path.join(folder, name)});
 
-const known = new Set<string>(rows.map(({id}) => id));
+const known = new Set<string>(runbookRules.map(({id}) => id));
 
 /** Names of which no record is left, and which live objects tell all the same. */
 const toldByRemains = new Set(['records-deleted-helm3', 'records-deleted-helm4', 'uninstall-finalizer-helm3', 'uninstall-finalizer-helm4']);

@@ -2,7 +2,7 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {rows} from '../../source/core/runbook/rows.ts';
+import {runbookRules} from '../../source/core/runbook/rows.ts';
 import {situations} from '../build/situations.ts';
 import {majors} from '../cluster/harness/trial.ts';
 import {incidents} from '../cluster/incidents/all.ts';
@@ -23,7 +23,7 @@ describe('the incidents', () => {
 
 	it('name no situation that the runbook does not have', () => {
 		expect(incidents.flatMap(({situation, row}) => [situation, row]).filter(row => !known.has(row))).toEqual([]);
-		expect(rows.map(({id}) => id).filter(id => !known.has(id))).toEqual([]);
+		expect(runbookRules.map(({id}) => id).filter(id => !known.has(id))).toEqual([]);
 	});
 
 	it('have names and stories of their own', () => {

@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
-import {widthOf} from '../../source/core/text/width.ts';
-import type {Size} from '../../source/tui/state/size.ts';
+import {getDisplayWidth} from '../../source/core/text/width.ts';
+import type {TerminalSize} from '../../source/tui/state/size.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import {open} from '../drive/drive.ts';
 import {keptFrame} from '../drive/golden.ts';
 import {walk} from '../drive/walk.ts';
 
-const framesOf = async (size: Size): Promise<ReadonlyMap<string, string>> => {
+const framesOf = async (size: TerminalSize): Promise<ReadonlyMap<string, string>> => {
 	const {session, clock} = await demoSession();
 	const ui = open(session, {size});
 	const frames = new Map<string, string>();
@@ -39,7 +39,7 @@ describe.each([{columns: 80, rows: 24}, {columns: 80, rows: 23}, {columns: 100, 
 		for (const [name, frame] of frames) {
 			const lines = linesOf(frame);
 			expect(lines, name).toHaveLength(size.rows);
-			expect(lines.filter(line => widthOf(line) > size.columns), name).toEqual([]);
+			expect(lines.filter(line => getDisplayWidth(line) > size.columns), name).toEqual([]);
 			expect(lines[0], name).toContain('DEMO');
 			expect(lines[0], name).toContain('helm 4.3.1');
 			// Hints stand on the last line, and nothing else does.

@@ -1,22 +1,22 @@
 import {describe, expect, it} from 'vitest';
-import {manifestObjects} from '../../source/core/manifest/objects.ts';
+import {resolveManifestObjects} from '../../source/core/manifest/objects.ts';
 import {splitManifest} from '../../source/core/manifest/split.ts';
-import {readObjects} from '../../source/core/object/read-objects.ts';
+import {parseObjectDump} from '../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
-import type {Tab} from '../../source/tui/state/intent.ts';
+import type {ReleaseTab} from '../../source/tui/state/intent.ts';
 import {demoSession} from '../drive/demo-session.ts';
 import {open, type Driver} from '../drive/drive.ts';
 import {leaksIn} from '../plant/leaks.ts';
 import {plantedOutput} from '../plant/manifest.ts';
 import {plantedObject} from '../plant/release.ts';
 
-const planted = ['superseded', 'failed'].map((status, index) => readObjects(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!);
+const planted = ['superseded', 'failed'].map((status, index) => parseObjectDump(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!);
 
 /** The live objects of the planted release, with values that somebody changed: secrets among them. */
 const plantedLive = planted.slice(-1).flatMap(record => {
 	const release = decodeRecord(record, {maxBytes: 1_000_000}).release!;
-	return manifestObjects(splitManifest(release.manifest), 'payments', null).map(({apiVersion, kind, namespace, name, document: {value}}) => {
+	return resolveManifestObjects(splitManifest(release.manifest), 'payments', null).map(({apiVersion, kind, namespace, name, document: {value}}) => {
 		const text = JSON.stringify(value).replace(/"replicas":\d+/v, '"replicas":7').replaceAll(/("(?:password|token)":")/giv, '$1x');
 		return {
 			apiVersion,
@@ -28,7 +28,7 @@ const plantedLive = planted.slice(-1).flatMap(record => {
 	});
 });
 
-const tabs: ReadonlyArray<readonly [Tab, string]> = [['history', 'WHEN'], ['drift', 'Live against'], ['live', 'objects ready'], ['values', 'Values of'], ['manifest', 'Manifest of'], ['hooks', 'Hooks of'], ['record', 'Record of']];
+const tabs: ReadonlyArray<readonly [ReleaseTab, string]> = [['history', 'WHEN'], ['drift', 'Live against'], ['live', 'objects ready'], ['values', 'Values of'], ['manifest', 'Manifest of'], ['hooks', 'Hooks of'], ['record', 'Record of']];
 
 /** Scrolls a text to its end, page by page, and over to its right edge. */
 const readAll = async (ui: Driver, pages = 20): Promise<void> => {

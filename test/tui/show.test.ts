@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {Redactor} from '../../source/core/redact/redactor.ts';
-import type {Shown} from '../../source/core/text/shown.ts';
-import {createShow} from '../../source/tui/show.ts';
+import type {SafeText} from '../../source/core/text/shown.ts';
+import {createModelSanitizer} from '../../source/tui/show.ts';
 
 const nothing = (): void => {
 	// It knows its word already.
@@ -13,7 +13,7 @@ const hiding = (secret: () => string): Redactor => ({
 	learnJson: nothing,
 	learn: nothing,
 	keep: nothing,
-	text: text => text.replaceAll(secret(), '⟨#3fa9⟩') as Shown,
+	text: text => text.replaceAll(secret(), '⟨#3fa9⟩') as SafeText,
 	yaml: text => text,
 	json: value => value,
 	fingerprint: () => '⟨#3fa9⟩',
@@ -22,7 +22,7 @@ const hiding = (secret: () => string): Redactor => ({
 
 describe('the way from a model to a view', () => {
 	it('redacts every text, whole, and keeps the names of roles', () => {
-		const {model} = createShow(hiding(() => 'attention'));
+		const {model} = createModelSanitizer(hiding(() => 'attention'));
 		expect(model({
 			kind: 'attention', tone: 'attention', tones: ['attention'], glyph: 'attention', title: 'no attention here', count: 3, empty: null, rows: [{text: 'attention'}],
 		})).toEqual({
@@ -31,12 +31,12 @@ describe('the way from a model to a view', () => {
 	});
 
 	it('marks line feeds in a text that has one line', () => {
-		expect(createShow(hiding(() => 'none')).model({text: 'one\n\ntwo\n'})).toEqual({text: 'one ⏎ two'});
+		expect(createModelSanitizer(hiding(() => 'none')).model({text: 'one\n\ntwo\n'})).toEqual({text: 'one ⏎ two'});
 	});
 
 	it('shows a text anew once something was learned', () => {
 		let secret = 'unknown yet';
-		const show = createShow(hiding(() => secret));
+		const show = createModelSanitizer(hiding(() => secret));
 		expect(show.model(['hunter22'])).toEqual(['hunter22']);
 		secret = 'hunter22';
 		show.forget();

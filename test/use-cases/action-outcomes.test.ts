@@ -1,20 +1,20 @@
 import {describe, expect, it} from 'vitest';
-import {classifyChanges, type SeenRecord} from '../../source/core/plan/strangers.ts';
+import {classifyLaterChanges, type ObservedRecord} from '../../source/core/plan/strangers.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeUninstall} from '../../source/use-cases/execute-uninstall.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
-import {reportRelease} from '../../source/use-cases/report/report-release.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {createReleaseReport} from '../../source/use-cases/report/report-release.ts';
 import {execute, planOf, worldOf, writeAs} from './rollback-world.ts';
 import {confirmUnlock, live, stuck, valueIn, worldFor} from './writes-world.ts';
 
 const {signal} = new AbortController();
 const release = {namespace: 'shop', name: 'web'};
-const report = async (session: Session) => valueIn(await drained(reportRelease(session, release, signal)));
+const report = async (session: Session) => valueIn(await drainSteps(createReleaseReport(session, release, signal)));
 
 describe('changes after an action', () => {
 	/** Parses `REVISION:STATUS` items. A trailing `*` marks a record that was saved again. */
-	const records = (text: string): SeenRecord[] => text.split(' ').filter(Boolean).map(item => {
+	const records = (text: string): ObservedRecord[] => text.split(' ').filter(Boolean).map(item => {
 		const [name, status] = item.replace('*', '').split(':') as [string, string];
 		return {name, uid: name, resourceVersion: item, revision: Number(name), status};
 	});
@@ -29,7 +29,7 @@ describe('changes after an action', () => {
 		['the old client finishing after a deploy', '1:deployed 2:failed', '1:superseded 2:deployed 3:deployed', [3], [2]],
 		['the old client rolling back with --atomic', '1:deployed 2:failed', '1:superseded 2:failed* 3:deployed', [3], [2]],
 	])('classifies %s', (...[, before, after, deploys, late]) => {
-		expect(classifyChanges(records(before), records(after))).toMatchObject({
+		expect(classifyLaterChanges(records(before), records(after))).toMatchObject({
 			deploys: deploys.map(revision => ({revision})),
 			late: late.map(revision => ({revision})),
 		});
@@ -88,8 +88,8 @@ describe('report', () => {
 
 	it('describes an uninstalled release from the journal and the backup', async () => {
 		const {session} = worldOf(stuck.slice(0, 2), {live: live('web')});
-		const plan = valueIn(await drained(rehearseUninstall(session, {...release, keepHistory: false, acknowledge: [], flags: {}}, signal)));
-		valueIn(await drained(executeUninstall(session, {plan}, signal)));
+		const plan = valueIn(await drainSteps(planUninstall(session, {...release, keepHistory: false, acknowledge: [], flags: {}}, signal)));
+		valueIn(await drainSteps(executeUninstall(session, {plan}, signal)));
 		expect(await report(session)).toMatchObject({
 			acts: [{action: 'uninstall', result: 'succeeded', before: [{revision: 2}, {revision: 1}]}],
 			after: [],

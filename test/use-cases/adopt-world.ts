@@ -4,10 +4,10 @@ import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {readSources} from '../../source/use-cases/adopt/read-sources.ts';
+import {readAdoptSources} from '../../source/use-cases/adopt/read-sources.ts';
 import {executeAdopt} from '../../source/use-cases/execute-adopt.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseAdopt} from '../../source/use-cases/rehearse-adopt.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planAdopt} from '../../source/use-cases/rehearse-adopt.ts';
 import {configMaps, marks, type Told} from '../core/plan/release.ts';
 import {worldOf, type RollbackWorld} from './rollback-world.ts';
 
@@ -67,7 +67,7 @@ const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 /** The session with files to read: `manifest` and `log` are texts. */
 const withFiles = (session: Session, {manifest, log}: Asked): Session => ({...session, files: {...session.files, readInput: async path => ({ok: true, value: bytes((path === 'manifest' ? manifest : log) ?? '')})}});
 
-const sourcesOf = async (session: Session, {name = 'web', objects = [], manifest, log}: Asked) => drained(readSources(session, {
+const sourcesOf = async (session: Session, {name = 'web', objects = [], manifest, log}: Asked) => drainSteps(readAdoptSources(session, {
 	objects, manifest: manifest === undefined ? null : 'manifest', log: log === undefined ? null : 'log', release: name, namespace: 'shop',
 }, signal));
 
@@ -84,8 +84,8 @@ export const confirmAdopt = async (session: Session, asked: Asked): Promise<Resu
 	}
 
 	const choice = {direction: letGo ? 'let-go' as const : 'adopt' as const, keep, sources: sources.value};
-	const plan = await drained(rehearseAdopt(reading, {namespace: 'shop', name, ...choice, acknowledge}, signal));
-	return plan.ok ? {ok: true, value: {plan: plan.value, run: async running => drained(executeAdopt(running, {plan: plan.value, ...choice}, signal))}} : plan;
+	const plan = await drainSteps(planAdopt(reading, {namespace: 'shop', name, ...choice, acknowledge}, signal));
+	return plan.ok ? {ok: true, value: {plan: plan.value, run: async running => drainSteps(executeAdopt(running, {plan: plan.value, ...choice}, signal))}} : plan;
 };
 
 /** The plan alone; throws where none can be made. */

@@ -3,12 +3,12 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/core/explain/explain-log.ts';
 import {fail, ok} from '../../source/core/problem/problem.ts';
-import type {Cluster, RightQuestion} from '../../source/ports/cluster.ts';
+import type {Cluster, PermissionQuery} from '../../source/ports/cluster.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {readAround, type AroundFacts} from '../../source/use-cases/around/read-around.ts';
-import {readRemains} from '../../source/use-cases/around/read-remains.ts';
+import {readRelatedClusterFacts, type RelatedClusterFacts} from '../../source/use-cases/around/read-around.ts';
+import {readOrphanedResources} from '../../source/use-cases/around/read-remains.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {lookOnce} from '../../source/use-cases/look-once.ts';
+import {createCachedSession} from '../../source/use-cases/look-once.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {composed} from '../build/session-options.ts';
 import {valueOf} from '../scenarios/value-of.ts';
@@ -18,9 +18,9 @@ const {signal} = new AbortController();
 const open = async (name: string): Promise<Session> => composed({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)});
 
 /** A recording that is asked like a cluster, with some of its answers replaced. */
-const over = (session: Session, cluster: Partial<Cluster> = {}): Session => ({...session, world: 'cluster', cluster: {...session.cluster!, ...cluster}});
+const over = (session: Session, cluster: Partial<Cluster> = {}): Session => ({...session, backend: 'cluster', cluster: {...session.cluster!, ...cluster}});
 
-const around = async (session: Session, name = 'api'): Promise<AroundFacts> => readAround(lookOnce(session), await valueOf(loadHistory(session, {namespace: 'payments', name}, signal)), signal);
+const around = async (session: Session, name = 'api'): Promise<RelatedClusterFacts> => readRelatedClusterFacts(createCachedSession(session), await valueOf(loadHistory(session, {namespace: 'payments', name}, signal)), signal);
 
 const forbidden = fail('forbidden', 'You may not.');
 
@@ -88,7 +88,7 @@ describe('discovery', () => {
 				successor: {apiVersion: 'payments.example.test/v1', kind: 'Widget'},
 				live: 1,
 			}],
-			unanswered: [],
+			unavailableGroups: [],
 		}});
 	});
 
@@ -96,14 +96,14 @@ describe('discovery', () => {
 		const session = await open('removed-api-helm4');
 		const {apis} = await around(over(session, {async discover(stop) {
 			const found = await session.cluster!.discover(stop);
-			return found.ok ? ok({...found.value, unanswered: ['payments.example.test/v1beta1']}) : found;
+			return found.ok ? ok({...found.value, unavailableGroups: ['payments.example.test/v1beta1']}) : found;
 		}}));
-		expect(apis).toEqual({known: true, value: {gone: [], unanswered: ['payments.example.test/v1beta1']}});
+		expect(apis).toEqual({known: true, value: {gone: [], unavailableGroups: ['payments.example.test/v1beta1']}});
 	});
 
 	it('that fails leaves it unknown, and finds nothing gone on a healthy release', async () => {
 		expect(await around(over(await open('removed-api-helm3'), {discover: async () => forbidden}))).toMatchObject({apis: {known: false, why: 'forbidden'}});
-		expect(await around(await open('healthy-custom-helm3'))).toMatchObject({apis: {known: true, value: {gone: [], unanswered: []}}});
+		expect(await around(await open('healthy-custom-helm3'))).toMatchObject({apis: {known: true, value: {gone: [], unavailableGroups: []}}});
 	});
 
 	it('does not count objects that may not be read', async () => {
@@ -114,13 +114,13 @@ describe('discovery', () => {
 
 describe('the surroundings', () => {
 	it('are a namespace that is being deleted', async () => {
-		const {surroundings} = await around(await open('terminating-namespace-helm4'));
-		expect(surroundings).toMatchObject({known: true, value: {namespace: {known: true, value: {name: 'payments', phase: 'Terminating', leaving: {finalizers: []}}}}});
+		const {clusterContext: surroundings} = await around(await open('terminating-namespace-helm4'));
+		expect(surroundings).toMatchObject({known: true, value: {namespace: {known: true, value: {name: 'payments', phase: 'Terminating', deletion: {finalizers: []}}}}});
 	});
 
 	it('are a quota without room, and a webhook whose service is not there', async () => {
-		expect(await around(await open('quota-helm3'))).toMatchObject({surroundings: {value: {quotas: {known: true, value: [{quota: 'small', resource: 'configmaps'}]}, webhooks: {known: true, value: []}}}});
-		expect(await around(await open('webhook-down-helm4'))).toMatchObject({surroundings: {value: {webhooks: {known: true, value: [{
+		expect(await around(await open('quota-helm3'))).toMatchObject({clusterContext: {value: {quotas: {known: true, value: [{quota: 'small', resource: 'configmaps'}]}, webhooks: {known: true, value: []}}}});
+		expect(await around(await open('webhook-down-helm4'))).toMatchObject({clusterContext: {value: {webhooks: {known: true, value: [{
 			configuration: 'ValidatingWebhookConfiguration/payments', webhook: 'guard.example.test', service: 'payments/guard', why: 'no-service', kinds: ['ConfigMap'],
 		}]}}}});
 	});
@@ -134,13 +134,13 @@ describe('the surroundings', () => {
 			},
 			list: async (query, stop) => query.kind === 'EndpointSlice' ? ok([{endpoints: [{conditions: {ready}}]}]) : session.cluster!.list(query, stop),
 		});
-		expect(await around(over(session, at(true)))).toMatchObject({surroundings: {value: {webhooks: {known: true, value: []}}}});
-		expect(await around(over(session, at(false)))).toMatchObject({surroundings: {value: {webhooks: {known: true, value: [{why: 'no-endpoints'}]}}}});
+		expect(await around(over(session, at(true)))).toMatchObject({clusterContext: {value: {webhooks: {known: true, value: []}}}});
+		expect(await around(over(session, at(false)))).toMatchObject({clusterContext: {value: {webhooks: {known: true, value: [{why: 'no-endpoints'}]}}}});
 	});
 
 	it('name the right where a part may not be read, and the other parts stand', async () => {
 		const session = await open('quota-helm4');
-		const {surroundings} = await around(over(session, {
+		const {clusterContext: surroundings} = await around(over(session, {
 			list: async (query, stop) => query.kind === 'ResourceQuota' || query.kind.endsWith('WebhookConfiguration') ? forbidden : session.cluster!.list(query, stop),
 		}));
 		expect(surroundings).toMatchObject({value: {
@@ -153,8 +153,8 @@ describe('the surroundings', () => {
 
 describe('rights', () => {
 	it('are asked for records, stored kinds, pods, logs and events, in one question', async () => {
-		const asked: Array<readonly RightQuestion[]> = [];
-		const {rights} = await around(over(await open('healthy-web-helm4'), {async may(questions) {
+		const asked: Array<readonly PermissionQuery[]> = [];
+		const {permissions: rights} = await around(over(await open('healthy-web-helm4'), {async checkAccess(questions) {
 			asked.push(questions);
 			return ok(questions.map(({resource}) => resource === 'pods' ? false : (resource === 'events' ? null : true)));
 		}}));
@@ -166,8 +166,8 @@ describe('rights', () => {
 	});
 
 	it('that nobody may ask for name the verb, and a folder knows no persons', async () => {
-		expect(await around(over(await open('healthy-web-helm4'), {may: async () => forbidden}))).toMatchObject({rights: {known: false, why: 'forbidden', verb: 'create selfsubjectrulesreviews.authorization.k8s.io'}});
-		expect(await around(await open('healthy-web-helm4'))).toMatchObject({rights: {known: false, why: 'not-asked'}});
+		expect(await around(over(await open('healthy-web-helm4'), {checkAccess: async () => forbidden}))).toMatchObject({permissions: {known: false, why: 'forbidden', verb: 'create selfsubjectrulesreviews.authorization.k8s.io'}});
+		expect(await around(await open('healthy-web-helm4'))).toMatchObject({permissions: {known: false, why: 'not-asked'}});
 	});
 });
 
@@ -194,7 +194,7 @@ describe('what keeps a release', () => {
 
 	it('is found by the objects of its controller, and stands among the owners', async () => {
 		const session = serving(await open('healthy-web-helm4'), async ({kind}) => ok(kind === 'HelmChart' ? [chart] : []));
-		expect(await around(session)).toMatchObject({makers: [{tool: 'k3s', mark: 'HelmChart kube-system/api keeps this release', where: 'live objects'}]});
+		expect(await around(session)).toMatchObject({gitOpsOwners: [{tool: 'k3s', mark: 'HelmChart kube-system/api keeps this release', where: 'live objects'}]});
 	});
 
 	it('is looked for in the namespace alone where no more may be read, and is none where nothing may', async () => {
@@ -207,28 +207,28 @@ describe('what keeps a release', () => {
 			asked.push(namespace);
 			return namespace === null ? forbidden : ok([{metadata: {name: 'api', namespace: 'payments'}}]);
 		});
-		expect(await around(session)).toMatchObject({makers: [{tool: 'flux', mark: 'HelmRelease payments/api keeps this release'}]});
+		expect(await around(session)).toMatchObject({gitOpsOwners: [{tool: 'flux', mark: 'HelmRelease payments/api keeps this release'}]});
 		expect(asked).toEqual([null, 'payments']);
 	});
 
 	it('costs nothing where no such kind is served', async () => {
-		expect(await around(await open('healthy-web-helm4'))).toMatchObject({makers: []});
+		expect(await around(await open('healthy-web-helm4'))).toMatchObject({gitOpsOwners: []});
 	});
 });
 
 describe('what is left without a record', () => {
-	const remains = async (session: Session) => readRemains(lookOnce(session), session.cluster!, {name: 'api', namespace: 'payments'}, signal);
+	const remains = async (session: Session) => readOrphanedResources(createCachedSession(session), session.cluster!, {name: 'api', namespace: 'payments'}, signal);
 
 	it('is every object with the marks of the name, and what holds those that go', async () => {
 		const found = await remains(await open('records-deleted-helm4'));
 		expect(found.known ? found.value.map(({address}) => address).toSorted() : []).toEqual(['ConfigMap/payments/api-config', 'Deployment.apps/payments/api', 'Secret/payments/api-auth', 'Service/payments/api']);
-		expect(await remains(await open('uninstall-finalizer-helm3'))).toMatchObject({known: true, value: [{kind: 'ConfigMap', leaving: {finalizers: ['example.test/guard']}}]});
+		expect(await remains(await open('uninstall-finalizer-helm3'))).toMatchObject({known: true, value: [{kind: 'ConfigMap', deletion: {finalizers: ['example.test/guard']}}]});
 	});
 
 	it('is nothing where objects carry no marks, and of another name', async () => {
 		expect(await remains(await open('owned-by-another-helm4'))).toEqual({known: true, value: []});
 		const session = await open('records-deleted-helm4');
-		expect(await readRemains(lookOnce(session), session.cluster!, {name: 'web', namespace: 'payments'}, signal)).toEqual({known: true, value: []});
+		expect(await readOrphanedResources(createCachedSession(session), session.cluster!, {name: 'web', namespace: 'payments'}, signal)).toEqual({known: true, value: []});
 	});
 
 	it('is not known where kinds may not be listed and nothing else was found', async () => {

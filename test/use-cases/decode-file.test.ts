@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {fail, ok, type Result} from '../../source/core/problem/problem.ts';
 import type {Release} from '../../source/core/record/types.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
-import {decodeFile, inputLimit, type LocalSession} from '../../source/use-cases/decode-file.ts';
+import {decodeFile, maxDecodeInputBytes, type LocalSession} from '../../source/use-cases/decode-file.ts';
 import {oneInput} from '../build/one-input.ts';
 import {drain} from '../build/session.ts';
 import {releaseText} from '../cli/records.ts';
@@ -31,7 +31,7 @@ describe('decodeFile', () => {
 	it('reads the file that is named, up to a limit, and says what it does', async () => {
 		const {session, asked} = sessionOf(ok(described('Upgrade complete')));
 		const {steps, result} = await drain(decodeFile(session, {path: 'api.yaml'}, signal));
-		expect(asked).toEqual([{path: 'api.yaml', limit: inputLimit}]);
+		expect(asked).toEqual([{path: 'api.yaml', limit: maxDecodeInputBytes}]);
 		expect(steps.map(step => step.kind === 'progress' && step.what)).toEqual(['reading api.yaml', 'decoding api.yaml']);
 		expect(result).toMatchObject({ok: true, value: {kind: 'payload', others: 0, records: [{ok: true}]}});
 	});

@@ -172,7 +172,7 @@ describe('a plan that moved', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {cluster} = world.session;
-		const session = {...world.session, cluster: {...cluster!, discover: async () => ok({kinds: [], unanswered: []})}};
+		const session = {...world.session, cluster: {...cluster!, discover: async () => ok({kinds: [], unavailableGroups: []})}};
 		const {result} = await execute({...world, session}, plan);
 		expect(result).toMatchObject({ok: false, problem: {code: 'plan-stopped', message: expect.stringContaining('kind-not-served') as string}});
 		expect(ledgerOf(world)).toHaveLength(3);
@@ -192,7 +192,7 @@ describe('a plan that may not run', () => {
 	it('is refused in a session that is read-only or of files', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
-		for (const change of [{readOnly: true}, {world: 'folder' as const}]) {
+		for (const change of [{readOnly: true}, {backend: 'folder' as const}]) {
 			const {result} = await execute({...world, session: {...world.session, ...change}}, plan);
 			expect(result).toMatchObject({ok: false, problem: {code: 'read-only'}});
 		}

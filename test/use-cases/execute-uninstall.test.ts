@@ -4,7 +4,7 @@ import {fail, type Result} from '../../source/core/problem/problem.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';
 import {configMaps, hookOf, objectOf, type Told} from '../core/plan/release.ts';
-import {execute, ledgerOf, planOf as rollbackPlanOf, worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
+import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
 import {backPlan, bringBack, codes, held, namesIn, planIn, rehearse, running, stuck, take, taken, undone, undoPlan} from './uninstall-world.ts';
 import {live, valueIn} from './writes-world.ts';
 
@@ -13,7 +13,7 @@ const there = live('web', 'more');
 const guarded = [held('web', 'example.test/guard'), ...live('more')];
 
 /** Rolls back to the end. */
-const rolledBack = async (world: RollbackWorld, plan: Awaited<ReturnType<typeof rollbackPlanOf>>): Promise<void> => {
+const rolledBack = async (world: RollbackWorld, plan: Awaited<ReturnType<typeof planOf>>): Promise<void> => {
 	await world.session.clock.sleep(1000, never);
 	const {result} = await execute(world, plan);
 	valueIn(result);
@@ -61,7 +61,7 @@ describe('an uninstall', () => {
 		const {result} = await take(world, await planIn(world, {keepHistory: true}));
 		expect(valueIn(result).facts[0]).toBe('Revision 2 is uninstalled, and the records are kept.');
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 uninstalled'], []]);
-		await rolledBack(world, await rollbackPlanOf(world, {to: 2}));
+		await rolledBack(world, await planOf(world, {to: 2}));
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 uninstalled', '3 deployed'], ['more', 'web']]);
 	});
 
@@ -260,7 +260,7 @@ describe('the records afterwards', () => {
 		expect(undo.notes.join(' ')).toContain('a rollback makes them anew');
 		await undone(world, backupId!, undo);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 deployed'], []]);
-		const back = await rollbackPlanOf(world, {to: 2});
+		const back = await planOf(world, {to: 2});
 		await rolledBack(world, back);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 superseded', '3 deployed'], ['more', 'web']]);
 	});

@@ -1,13 +1,13 @@
 import {describe, expect, it} from 'vitest';
-import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
+import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
 import type {UnlockPlan} from '../../source/core/plan/unlock/unlock-plan.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import {fail, type Result} from '../../source/core/problem/problem.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeUnlock} from '../../source/use-cases/execute-unlock.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUnlock} from '../../source/use-cases/rehearse-unlock.ts';
 import {drain} from '../build/session.ts';
 import type {Told} from '../core/plan/release.ts';
 import {worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
@@ -15,14 +15,14 @@ import {live, stuck, valueIn} from './writes-world.ts';
 
 const {signal: never} = new AbortController();
 
-const plan = async (session: Session, way: UnlockWay): Promise<UnlockPlan> => valueIn(await drained(rehearseUnlock(session, {
-	namespace: 'shop', name: 'web', way, acknowledge: [],
+const plan = async (session: Session, way: UnlockStrategy): Promise<UnlockPlan> => valueIn(await drainSteps(planUnlock(session, {
+	namespace: 'shop', name: 'web', strategy: way, acknowledge: [],
 }, never)));
 
 type Ran = {readonly result: Result<WriteOutcome>; readonly partials: readonly WriteOutcome[]};
 
-const run = async (session: Session, made: UnlockPlan, way: UnlockWay, signal: AbortSignal = never): Promise<Ran> => {
-	const {steps, result} = await drain(executeUnlock(session, {plan: made, way}, signal));
+const run = async (session: Session, made: UnlockPlan, way: UnlockStrategy, signal: AbortSignal = never): Promise<Ran> => {
+	const {steps, result} = await drain(executeUnlock(session, {plan: made, strategy: way}, signal));
 	return {result, partials: steps.flatMap(step => step.kind === 'partial' ? [step.value] : [])};
 };
 

@@ -3,7 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {fail, ok, type Result} from '../../source/core/problem/problem.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {LocalSession} from '../../source/use-cases/decode-file.ts';
-import {explainLogFile, logLimit} from '../../source/use-cases/explain-log.ts';
+import {explainLogFile, maxExplainLogBytes} from '../../source/use-cases/explain-log.ts';
 import {oneInput} from '../build/one-input.ts';
 import {drain} from '../build/session.ts';
 
@@ -25,8 +25,8 @@ const explain = async (input: Uint8Array | string, path = 'deploy.log') => {
 describe('explainLogFile', () => {
 	it('reads up to 64 MiB, and says what it does', async () => {
 		const {asked, steps, result} = await explain(`begin\n${lock}`);
-		expect(asked).toEqual([{path: 'deploy.log', limit: logLimit}]);
-		expect(logLimit).toBe(64 * 1024 * 1024);
+		expect(asked).toEqual([{path: 'deploy.log', limit: maxExplainLogBytes}]);
+		expect(maxExplainLogBytes).toBe(64 * 1024 * 1024);
 		expect(steps[0]).toMatchObject({kind: 'progress', what: 'reading deploy.log'});
 		expect(result).toMatchObject({ok: true, value: {findings: [{row: 'stale-upgrade-lock', line: 2}], isWhole: true, lines: 2}});
 	});

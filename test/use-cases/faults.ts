@@ -1,7 +1,7 @@
 /** What an API server answers in place of what a plan of our own writes hopes for, and what came of it, for tests. */
 import type {Session} from '../../source/ports/session.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {drained} from '../../source/use-cases/progress.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
 import {failure} from '../contracts/api-replies.ts';
 import type {ApiServer} from '../contracts/api-server.ts';
 import type {ApiObject, ApiReply, ApiRequest} from '../contracts/api-types.ts';
@@ -14,7 +14,7 @@ export const later = (session: Session, minutes: number): Session => ({...sessio
 
 /** Status in body and label of every revision, newest first. */
 export const statuses = async (session: Session): Promise<readonly string[]> => {
-	const {history} = valueIn(await drained(loadHistory({...session, cache: new Map()}, {namespace: 'shop', name: 'web'}, signal)));
+	const {history} = valueIn(await drainSteps(loadHistory({...session, cache: new Map()}, {namespace: 'shop', name: 'web'}, signal)));
 	return history.revisions.map(({record}) => {
 		const {decoded, object} = record;
 		return `${decoded?.release?.status ?? 'unread'}/${object.labels['status'] ?? 'none'}`;

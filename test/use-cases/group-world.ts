@@ -1,7 +1,7 @@
 /** Five releases of a shop in a cluster in memory, of which some need others, for tests of groups. */
 import {Buffer} from 'node:buffer';
-import {createMemoryWorld, type MemoryWorld} from '../../source/adapters/memory/world.ts';
-import {noConfig} from '../../source/core/config/types.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../source/adapters/memory/world.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import type {Dependencies} from '../../source/core/group/dependencies.ts';
 import type {GroupOutcome, GroupPlan} from '../../source/core/group/types.ts';
 import type {StoredRecord} from '../../source/core/object/stored-object.ts';
@@ -9,7 +9,7 @@ import {ok, type Result} from '../../source/core/problem/problem.ts';
 import type {HelmExit, HelmRunner} from '../../source/ports/helm-runner.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeGroup} from '../../source/use-cases/execute-group.ts';
-import {rehearseGroup, type GroupInput} from '../../source/use-cases/rehearse-group.ts';
+import {planGroup, type GroupInput} from '../../source/use-cases/rehearse-group.ts';
 import {stoppedClock} from '../contracts/stopped-clock.ts';
 import {configMaps, recordOf, type Told} from '../core/plan/release.ts';
 import {bareScenario, drained, worldOf, type Drained} from './rollback-world.ts';
@@ -45,7 +45,7 @@ export const failing = (name: string): readonly StoredRecord[] => [
 	recordFor(name, {revision: 3, status: 'failed', manifest: configMaps(name)}),
 ];
 
-export type GroupWorld = {readonly session: Session; readonly memory: MemoryWorld};
+export type GroupWorld = {readonly session: Session; readonly memory: MemoryBackend};
 
 type Options = {
 	readonly records?: readonly StoredRecord[];
@@ -78,7 +78,7 @@ const writeFailure = (world: GroupWorld, name: string): void => {
 /** A cluster with the shop in it, one hour after its first records. */
 export const shopWorld = ({records = shopNames.flatMap(name => failing(name)), dependencies = shopNeeds, session = {}, broken = new Set(), before}: Options = {}): GroupWorld => {
 	const clock = stoppedClock(0);
-	const memory = createMemoryWorld({...bareScenario, records}, {clock, namespace: null, driver: 'secret'});
+	const memory = createMemoryBackend({...bareScenario, records}, {clock, namespace: null, driver: 'secret'});
 	const helm: HelmRunner = {
 		...memory.helm!,
 		async * run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
@@ -103,7 +103,7 @@ export const shopWorld = ({records = shopNames.flatMap(name => failing(name)), d
 			helm,
 			clock: memory.clock,
 			files: memory.files,
-			config: {...noConfig, dependencies},
+			config: {...defaultConfig, dependencies},
 			...session,
 		},
 	};
@@ -121,7 +121,7 @@ export const inputOf = (input: Partial<GroupInput> = {}): GroupInput => ({
 	...input,
 });
 
-export const rehearseAll = async ({session}: GroupWorld, input: Partial<GroupInput> = {}): Promise<Drained<GroupPlan>> => drained(rehearseGroup(session, inputOf(input), never));
+export const rehearseAll = async ({session}: GroupWorld, input: Partial<GroupInput> = {}): Promise<Drained<GroupPlan>> => drained(planGroup(session, inputOf(input), never));
 
 /** The plan of a group whose rehearsal must have ended well. */
 export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}): Promise<GroupPlan> => {

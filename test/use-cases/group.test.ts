@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {noDependencies} from '../../source/core/group/dependencies.ts';
 import {fail} from '../../source/core/problem/problem.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
 import {configMaps} from '../core/plan/release.ts';
 import {failing, groupOf, newestOf, recordFor, rehearseAll, runAll, shopNames, shopOrder, shopWorld, statesOf, writeRecord, type GroupWorld} from './group-world.ts';
 
@@ -301,9 +301,9 @@ describe('a single release that others of a group need', () => {
 		const {session} = shopWorld();
 		const {signal} = new AbortController();
 		const alone = {namespace: null, name: 'db', keepHistory: false, flags: {}};
-		await expect(drained(rehearseUninstall(session, {...alone, acknowledge: []}, signal))).resolves.toMatchObject({value: {verdict: 'stop', reasons: [{code: 'still-needed', message: expect.stringContaining('shop/api, shop/jobs and shop/web need it') as string}]}});
-		await expect(drained(rehearseUninstall(session, {...alone, acknowledge: ['still-needed']}, signal))).resolves.toMatchObject({value: {verdict: 'go'}});
-		await expect(drained(rehearseUninstall(session, {...alone, name: 'web', acknowledge: []}, signal))).resolves.toMatchObject({value: {reasons: []}});
+		await expect(drainSteps(planUninstall(session, {...alone, acknowledge: []}, signal))).resolves.toMatchObject({value: {verdict: 'stop', reasons: [{code: 'still-needed', message: expect.stringContaining('shop/api, shop/jobs and shop/web need it') as string}]}});
+		await expect(drainSteps(planUninstall(session, {...alone, acknowledge: ['still-needed']}, signal))).resolves.toMatchObject({value: {verdict: 'go'}});
+		await expect(drainSteps(planUninstall(session, {...alone, name: 'web', acknowledge: []}, signal))).resolves.toMatchObject({value: {reasons: []}});
 	});
 });
 

@@ -4,11 +4,11 @@ import type {HelmOutcome} from '../../source/core/plan/outcome.ts';
 import type {Plan} from '../../source/core/plan/types.ts';
 import {fail, type Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
 import {executeUninstall} from '../../source/use-cases/execute-uninstall.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseRollback} from '../../source/use-cases/rehearse-rollback.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planRollback} from '../../source/use-cases/rehearse-rollback.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {configMaps, type Told} from '../core/plan/release.ts';
 import {callsToTry, death, interpose} from './interposed.ts';
@@ -22,7 +22,7 @@ type Run = (session: Session) => Promise<Result<HelmOutcome>>;
 
 type Case = {
 	readonly plan: string;
-	readonly told: readonly Told[];
+	readonly formatted: readonly Told[];
 	readonly confirm: (session: Session) => Promise<{readonly plan: Plan; readonly run: Run}>;
 	/** The records and objects when all went well. */
 	readonly wanted: readonly [readonly string[], readonly string[]];
@@ -31,32 +31,32 @@ type Case = {
 const uninstalling = (keepHistory: boolean): Case['confirm'] => async session => {
 	const {result} = await rehearse(session, {keepHistory});
 	const plan = valueIn(result);
-	return {plan, run: async running_ => drained(executeUninstall(running_, {plan}, signal))};
+	return {plan, run: async running_ => drainSteps(executeUninstall(running_, {plan}, signal))};
 };
 
 const failed: readonly Told[] = [{revision: 1, status: 'deployed', manifest: configMaps('web', 'old')}, {revision: 2, status: 'failed', manifest: configMaps('web', 'more')}];
 
 const cases: readonly Case[] = [
 	{
-		plan: 'uninstall', told: running, confirm: uninstalling(false), wanted: [[], []],
+		plan: 'uninstall', formatted: running, confirm: uninstalling(false), wanted: [[], []],
 	},
 	{
-		plan: 'uninstall --keep-history', told: running, confirm: uninstalling(true), wanted: [['1 superseded', '2 uninstalled'], []],
+		plan: 'uninstall --keep-history', formatted: running, confirm: uninstalling(true), wanted: [['1 superseded', '2 uninstalled'], []],
 	},
 	{
 		plan: 'rollback',
-		told: failed,
+		formatted: failed,
 		async confirm(session) {
-			const plan = valueIn(await drained(rehearseRollback(session, {
+			const plan = valueIn(await drainSteps(planRollback(session, {
 				namespace: null, name: 'web', to: 1, acknowledge: [], flags: {},
 			}, signal)));
-			return {plan, run: async running_ => drained(executeRollback(running_, {plan}, signal))};
+			return {plan, run: async running_ => drainSteps(executeRollback(running_, {plan}, signal))};
 		},
 		wanted: [['1 superseded', '2 failed', '3 deployed'], ['old', 'web']],
 	},
 ];
 
-const begin = ({told}: Case): RollbackWorld => worldOf(told, {live: live('web', 'more')});
+const begin = ({formatted: told}: Case): RollbackWorld => worldOf(told, {live: live('web', 'more')});
 
 const stateOf = (world: RollbackWorld): Case['wanted'] => [ledgerOf(world), namesIn(world)];
 
@@ -116,12 +116,12 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 				expect({index, state: stateOf(world)}).toEqual({index, state: start});
 			} else {
 				// Helm had all saved before it was started
-				const [backup] = valueIn(await describeBackups(next));
-				expect(backup).toMatchObject({records: told.told.length});
+				const [backup] = valueIn(await listBackupSummaries(next));
+				expect(backup).toMatchObject({records: told.formatted.length});
 			}
 
 			if (ledgerOf(world).length > 0) {
-				valueIn(await drained(triageRelease(next, {namespace: 'shop', name: 'web', live: true}, signal)));
+				valueIn(await drainSteps(triageRelease(next, {namespace: 'shop', name: 'web', live: true}, signal)));
 			}
 
 			if (JSON.stringify(stateOf(world)) !== JSON.stringify(told.wanted)) {

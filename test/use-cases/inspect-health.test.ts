@@ -1,17 +1,17 @@
 import {describe, expect, it} from 'vitest';
-import {objectAt, textAt, type ApiObject} from '../../source/core/object/api-value.ts';
-import {fail, ok, type Problem, type Result} from '../../source/core/problem/problem.ts';
+import {getObjectField, getStringField, type ApiObject} from '../../source/core/object/api-value.ts';
+import {fail, ok, type AppError, type Result} from '../../source/core/problem/problem.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {Redactor} from '../../source/core/redact/redactor.ts';
 import type {Cluster, ListQuery, LogQuery} from '../../source/ports/cluster.ts';
 import type {HealthTarget} from '../../source/use-cases/health/target.ts';
-import {inspectHealth, type InspectedHealth} from '../../source/use-cases/inspect-health.ts';
+import {inspectHealth, type HealthInspection} from '../../source/use-cases/inspect-health.ts';
 import {drain} from '../build/session.ts';
 import {at, deployment, event, later, live, ownedBy, pod, rollingDeployment, terminated, waiting, type JsonObject} from '../core/health/build.ts';
 
 type World = {
 	readonly objects?: readonly JsonObject[];
-	readonly refuse?: (query: ListQuery) => Problem | null;
+	readonly refuse?: (query: ListQuery) => AppError | null;
 	readonly log?: (query: LogQuery) => Result<readonly string[] | null>;
 	readonly onList?: () => void;
 };
@@ -22,17 +22,17 @@ const unused = async (): Promise<never> => {
 	throw new Error('Nothing of this is asked for here');
 };
 
-const metadata = (object: ApiObject): ApiObject => objectAt(object, 'metadata');
+const metadata = (object: ApiObject): ApiObject => getObjectField(object, 'metadata');
 
 const clusterOf = ({objects = [], refuse, log, onList}: World, seen: Seen): Cluster => {
 	let running = 0;
 	return {
 		identity: unused,
 		discover: unused,
-		look: unused,
+		getMetadata: unused,
 		read: unused,
 		dryRunApply: unused,
-		may: unused,
+		checkAccess: unused,
 		whoAmI: unused,
 		async list(query) {
 			seen.lists.push([query.kind, query.namespace, query.fieldSelector].filter(part => part !== null).join(' '));
@@ -45,7 +45,7 @@ const clusterOf = ({objects = [], refuse, log, onList}: World, seen: Seen): Clus
 			onList?.();
 			const problem = refuse?.(query) ?? null;
 			return problem === null
-				? ok(objects.filter(object => textAt(object, 'apiVersion') === query.apiVersion && textAt(object, 'kind') === query.kind && (query.namespace === null || textAt(metadata(object), 'namespace') === query.namespace)))
+				? ok(objects.filter(object => getStringField(object, 'apiVersion') === query.apiVersion && getStringField(object, 'kind') === query.kind && (query.namespace === null || getStringField(metadata(object), 'namespace') === query.namespace)))
 				: {ok: false, problem};
 		},
 		async log(query) {
@@ -55,16 +55,16 @@ const clusterOf = ({objects = [], refuse, log, onList}: World, seen: Seen): Clus
 	};
 };
 
-const target = (object: JsonObject, address = `${textAt(object, 'kind') ?? ''}/${textAt(metadata(object), 'name') ?? ''}`): HealthTarget => ({
+const target = (object: JsonObject, address = `${getStringField(object, 'kind') ?? ''}/${getStringField(metadata(object), 'name') ?? ''}`): HealthTarget => ({
 	address,
-	apiVersion: textAt(object, 'apiVersion') ?? '',
-	kind: textAt(object, 'kind') ?? '',
-	namespace: textAt(metadata(object), 'namespace'),
-	name: textAt(metadata(object), 'name') ?? '',
+	apiVersion: getStringField(object, 'apiVersion') ?? '',
+	kind: getStringField(object, 'kind') ?? '',
+	namespace: getStringField(metadata(object), 'namespace'),
+	name: getStringField(metadata(object), 'name') ?? '',
 	live: object,
 });
 
-type Inspected = InspectedHealth & Seen & {readonly redactor: Redactor; readonly steps: readonly string[]};
+type Inspected = HealthInspection & Seen & {readonly redactor: Redactor; readonly steps: readonly string[]};
 
 const inspect = async (targets: readonly HealthTarget[], world: World | null, signal = new AbortController().signal): Promise<Result<Inspected>> => {
 	const seen: Seen = {lists: [], logs: [], most: 0};
@@ -94,7 +94,7 @@ const forbidden = (...kinds: readonly string[]): World['refuse'] => ({kind}) => 
 describe('inspectHealth', () => {
 	it('joins an object with its pods, its warnings and the last lines of a log', async () => {
 		const backOff = event('BackOff', 'Back-off restarting failed container', {about: {name: 'web-new-bn6g9', uid: 'uid-web-new-bn6g9'}, lastTimestamp: at(90)});
-		const {health, unread, logs} = await inspected([target(rollingDeployment)], {...world, objects: [...world.objects!, backOff]});
+		const {health, readErrors: unread, logs} = await inspected([target(rollingDeployment)], {...world, objects: [...world.objects!, backOff]});
 		expect(health.get('Deployment/web')).toEqual({
 			status: 'failed',
 			reason: '0 of 2 replicas are available; 2 pods fail; pod web-new-bn6g9: container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s; most likely it does not get ready by itself',
@@ -137,7 +137,7 @@ describe('inspectHealth', () => {
 
 	it('reads at most three logs, of the worst', async () => {
 		const many = ['a', 'b', 'c', 'd'].map(name => live('apps/v1', 'StatefulSet', {name, uid: `uid-${name}`, spec: {replicas: 1}, status: {observedGeneration: 1, replicas: 1}}));
-		const pods = many.map((object, index) => pod({containers: [index === 0 ? {} : {state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 3}], metadata: {name: `${textAt(metadata(object), 'name') ?? ''}-0`, uid: `uid-pod-${index}`, ...ownedBy('StatefulSet', textAt(metadata(object), 'name') ?? '', textAt(metadata(object), 'uid') ?? '')}}));
+		const pods = many.map((object, index) => pod({containers: [index === 0 ? {} : {state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 3}], metadata: {name: `${getStringField(metadata(object), 'name') ?? ''}-0`, uid: `uid-pod-${index}`, ...ownedBy('StatefulSet', getStringField(metadata(object), 'name') ?? '', getStringField(metadata(object), 'uid') ?? '')}}));
 		const {logs} = await inspected(many.map(object => target(object)), {objects: pods});
 		expect(logs.filter(({previous}) => previous).map(({pod: name}) => name)).toEqual(['b-0', 'c-0', 'd-0']);
 	});
@@ -157,7 +157,7 @@ describe('inspectHealth', () => {
 	});
 
 	it('says nothing of a log that is empty', async () => {
-		const {health, unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok([])});
+		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok([])});
 		expect(health.get('Deployment/web')).toMatchObject({log: [], logOf: null});
 		expect(unread).toEqual([]);
 	});
@@ -165,7 +165,7 @@ describe('inspectHealth', () => {
 
 describe('what could not be read', () => {
 	it('is named with the missing right, and leaves the rest', async () => {
-		const {health, unread} = await inspected([target(rollingDeployment)], {...world, refuse: forbidden('Pod', 'ReplicaSet', 'Event')});
+		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {...world, refuse: forbidden('Pod', 'ReplicaSet', 'Event')});
 		expect(health.get('Deployment/web')).toEqual({status: 'progressing', reason: '0 of 2 replicas are available', pods: [], podCount: null, events: [], log: [], logOf: null});
 		expect(unread).toEqual([
 			{what: 'pods in shop: you may not list pods', verb: 'list pods'},
@@ -181,30 +181,30 @@ describe('what could not be read', () => {
 	});
 
 	it('may be a log that is gone', async () => {
-		const {unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok(null)});
+		const {readErrors: unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok(null)});
 		expect(unread).toEqual([{what: 'the log of container web in pod shop/web-new-bn6g9: there is none', verb: null}]);
 	});
 
 	it('may be a log', async () => {
-		const {health, unread} = await inspected([target(rollingDeployment)], {...world, log: () => fail('forbidden', 'no')});
+		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {...world, log: () => fail('forbidden', 'no')});
 		expect(health.get('Deployment/web')).toMatchObject({status: 'failed', log: []});
 		expect(unread).toEqual([{what: 'the log of container web in pod shop/web-new-bn6g9: you may not get pods/log', verb: 'get pods/log'}]);
 	});
 
 	it('keeps the problem\'s own words where no right is missing', async () => {
-		const {unread} = await inspected([target(rollingDeployment)], {...world, refuse: ({kind}) => kind === 'Pod' ? fail('timed-out', 'No answer within 10 s.').problem : null});
+		const {readErrors: unread} = await inspected([target(rollingDeployment)], {...world, refuse: ({kind}) => kind === 'Pod' ? fail('timed-out', 'No answer within 10 s.').problem : null});
 		expect(unread).toEqual([{what: 'pods in shop: No answer within 10 s', verb: null}]);
 	});
 
 	it('is nearly all in a folder of records alone', async () => {
-		const {health, unread, lists} = await inspected([target(deployment())], {refuse: ({kind}) => fail('not-found', `The folder holds no ${kind}.`).problem, log: () => fail('not-found', 'A folder holds no logs.')});
+		const {health, readErrors: unread, lists} = await inspected([target(deployment())], {refuse: ({kind}) => fail('not-found', `The folder holds no ${kind}.`).problem, log: () => fail('not-found', 'A folder holds no logs.')});
 		expect(health.get('Deployment/web')).toMatchObject({status: 'ready', reason: '2 of 2 replicas are ready', podCount: null});
 		expect(unread.map(({what}) => what)).toEqual(['pods in shop: The folder holds no Pod', 'ReplicaSets, which join Deployments and pods, in shop: The folder holds no ReplicaSet', 'warning events in shop: The folder holds no Event']);
 		expect(lists.filter(list => list.startsWith('Event'))).toHaveLength(2);
 	});
 
 	it('is all where there is no cluster', async () => {
-		const {health, unread} = await inspected([target(rollingDeployment)], null);
+		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], null);
 		expect(health.get('Deployment/web')).toMatchObject({status: 'progressing', podCount: null});
 		expect(unread).toEqual([{what: 'pods, events and logs: there is no cluster to ask', verb: null}]);
 	});
@@ -216,7 +216,7 @@ describe('what could not be read', () => {
 
 	it('is more than so many events', async () => {
 		const many = Array.from({length: 5000}, (_, index) => event('Odd', `number ${index}`, {about: {name: 'unlike'}}));
-		const {unread} = await inspected([target(live('v1', 'Service'))], {objects: many});
+		const {readErrors: unread} = await inspected([target(live('v1', 'Service'))], {objects: many});
 		expect(unread).toEqual([{what: 'warning events in shop: there are more than the 5000 that were read', verb: null}]);
 	});
 

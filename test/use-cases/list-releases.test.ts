@@ -65,7 +65,7 @@ describe('listReleases', () => {
 	it('keeps rows by their labels where bodies may not be read, and says so once', async () => {
 		const {result} = await list(fleet, true, {refuse: () => ({code: 'forbidden', message: 'You may not get secrets.', hint: null})});
 		expect(result.ok && result.value.rows.map(({source}) => source)).toEqual(['label', 'label', 'label']);
-		expect(result.ok && result.value.listing.unread).toEqual([{code: 'forbidden', message: 'You may not get secrets.', hint: null}]);
+		expect(result.ok && result.value.listing.readErrors).toEqual([{code: 'forbidden', message: 'You may not get secrets.', hint: null}]);
 	});
 
 	it('leaves out a release whose only record vanished, and shows an unreadable one with its fault', async () => {

@@ -5,7 +5,7 @@ import type {Cluster} from '../../source/ports/cluster.ts';
 import type {HelmRunner} from '../../source/ports/helm-runner.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {inspectDrift} from '../../source/use-cases/inspect-drift.ts';
-import {lookOnce, readOnce} from '../../source/use-cases/look-once.ts';
+import {createCachedSession, createCachedCluster} from '../../source/use-cases/look-once.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
 import {composed} from '../build/session-options.ts';
 import {valueOf} from '../scenarios/value-of.ts';
@@ -31,7 +31,7 @@ describe('live facts', () => {
 
 	it('that may not be read leave a stale lock undecided, and name the verb', async () => {
 		const session = over(await open('lost-final-write-helm4'), {read: async targets => targets.map(() => fail('forbidden', 'You may not get it.'))});
-		const found = await triage({...session, world: 'cluster'});
+		const found = await triage({...session, backend: 'cluster'});
 		expect(found).toMatchObject({verdict: 'cannot-tell', recommended: null});
 		expect(found.findings[0]?.title).toBe('The upgrade to 2 has no end: whether its work is done cannot be told.');
 		expect(found.findings[0]?.evidence.map(({what}) => what).join(' ')).toMatch(/missing rights: .*get Deployment/v);
@@ -40,7 +40,7 @@ describe('live facts', () => {
 
 	it('that fail as a whole stop no verdict', async () => {
 		const session = over(await open('hand-edited-helm4'), {discover: async () => fail('unreachable', 'The server does not answer.')});
-		const found = await triage({...session, world: 'cluster'});
+		const found = await triage({...session, backend: 'cluster'});
 		expect(found.findings).toEqual([]);
 		expect(found.unknown.map(({what}) => what)).toContain('how live differs from what Helm stored: reading it failed');
 	});
@@ -77,11 +77,11 @@ describe('a recording', () => {
 	});
 });
 
-describe('readOnce', () => {
+describe('createCachedCluster', () => {
 	it('asks for each list once, and gives the same answer again', async () => {
 		const session = await open('healthy-web-helm4');
 		let asked = 0;
-		const cluster = readOnce({
+		const cluster = createCachedCluster({
 			...session.cluster!,
 			async list(query, stop) {
 				asked++;
@@ -119,7 +119,7 @@ describe('a look', () => {
 	});
 
 	it('reads the same manifest once', async () => {
-		const look = lookOnce(await open('healthy-web-helm4'));
+		const look = createCachedSession(await open('healthy-web-helm4'));
 		const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n';
 		expect(await look.documents(manifest, signal)).toBe(await look.documents(manifest, signal));
 		expect(await look.documents(`${manifest}---\n${manifest}`, signal)).toHaveLength(2);

@@ -88,7 +88,7 @@ describe('loadHistory', () => {
 describe('a name', () => {
 	it('without a namespace is looked for where the session stands', async () => {
 		const place = {context: 'eu', server: null, namespace: 'payments', allNamespaces: false, mark: null, helmFlags: []};
-		expect(await loaded(two, {namespace: null, name: 'api'}, {place})).toMatchObject({ok: true, value: {history: {release: {namespace: 'payments'}}}});
+		expect(await loaded(two, {namespace: null, name: 'api'}, {location: place})).toMatchObject({ok: true, value: {history: {release: {namespace: 'payments'}}}});
 	});
 
 	it('that is not there is told with the namespaces that have it', async () => {
@@ -105,18 +105,18 @@ describe('a name', () => {
 	});
 
 	it('in a namespace that may not be read is no missing release', async () => {
-		expect(await loaded([], {namespace: null, name: 'web'}, {listing: {unread: [forbidden]}})).toEqual({ok: false, problem: forbidden});
+		expect(await loaded([], {namespace: null, name: 'web'}, {listing: {readErrors: [forbidden]}})).toEqual({ok: false, problem: forbidden});
 	});
 
 	it('in a folder is found wherever one namespace alone has it, also without any', async () => {
 		const elsewhere = stored({revision: 1, namespace: 'payments'});
-		expect(await loaded(elsewhere, {namespace: null, name: 'web'}, {world: 'folder'})).toMatchObject({ok: true, value: {history: {release: {namespace: 'payments'}}}});
-		expect(await loaded(elsewhere, {namespace: 'shop', name: 'web'}, {world: 'folder'})).toMatchObject({ok: false});
-		expect(await loaded(stored({revision: 1, objectNamespace: null}), {namespace: null, name: 'web'}, {world: 'folder'})).toMatchObject({ok: true, value: {history: {release: {namespace: 'shop'}}}});
+		expect(await loaded(elsewhere, {namespace: null, name: 'web'}, {backend: 'folder'})).toMatchObject({ok: true, value: {history: {release: {namespace: 'payments'}}}});
+		expect(await loaded(elsewhere, {namespace: 'shop', name: 'web'}, {backend: 'folder'})).toMatchObject({ok: false});
+		expect(await loaded(stored({revision: 1, objectNamespace: null}), {namespace: null, name: 'web'}, {backend: 'folder'})).toMatchObject({ok: true, value: {history: {release: {namespace: 'shop'}}}});
 	});
 
 	it('of two kinds of storage in a folder is that of the Secrets', async () => {
-		const {result} = await load(stored({revision: 1, driver: 'configmap'}, {revision: 4}), {namespace: 'shop', name: 'web'}, {world: 'folder', driver: null});
+		const {result} = await load(stored({revision: 1, driver: 'configmap'}, {revision: 4}), {namespace: 'shop', name: 'web'}, {backend: 'folder', driver: null});
 		expect(result).toMatchObject({ok: true, value: {history: {release: {driver: 'secret', revision: 4}, revisions: [{revision: 4}]}}});
 	});
 });

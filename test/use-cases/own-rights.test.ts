@@ -2,12 +2,12 @@
 import {describe, expect, it} from 'vitest';
 import type {Plan} from '../../source/core/plan/types.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseBringBack} from '../../source/use-cases/rehearse-uninstall.ts';
-import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
-import {rehearseUndo} from '../../source/use-cases/undo.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planCancelUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {planUnlock} from '../../source/use-cases/rehearse-unlock.ts';
+import {planUndo} from '../../source/use-cases/undo.ts';
 import {worldOf, type RollbackWorld} from './rollback-world.ts';
-import {stuck as uninstalling} from './uninstall-world.ts';
+import {stuck} from './uninstall-world.ts';
 import {confirmUnlock, live, valueIn, worldFor} from './writes-world.ts';
 
 const {signal} = new AbortController();
@@ -16,7 +16,7 @@ const release = {namespace: 'shop', name: 'web', acknowledge: []};
 type Case = {
 	readonly plan: string;
 	readonly make: () => Promise<RollbackWorld>;
-	readonly rehearse: (session: Session) => Promise<Plan>;
+	readonly planAction: (session: Session) => Promise<Plan>;
 	readonly takes: readonly string[];
 };
 
@@ -34,10 +34,10 @@ const newestBackup = async ({files}: Session): Promise<string> => {
 };
 
 const cases: readonly Case[] = [
-	{plan: 'marking a lock failed', make: async () => worldFor('failed'), rehearse: async session => valueIn(await drained(rehearseUnlock(session, {...release, way: 'failed'}, signal))), takes: ['update secrets']},
-	{plan: 'setting a lock aside', make: async () => worldFor('aside'), rehearse: async session => valueIn(await drained(rehearseUnlock(session, {...release, way: 'aside'}, signal))), takes: ['delete secrets']},
-	{plan: 'an undo', make: ended, rehearse: async session => valueIn(await drained(rehearseUndo(session, {id: await newestBackup(session), acknowledge: []}, signal))), takes: ['update secrets']},
-	{plan: 'bringing an uninstall back', make: async () => worldOf(uninstalling, {live: live('web', 'more')}), rehearse: async session => valueIn(await drained(rehearseBringBack(session, release, signal))), takes: ['update secrets']},
+	{plan: 'marking a lock failed', make: async () => worldFor('failed'), planAction: async session => valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'failed'}, signal))), takes: ['update secrets']},
+	{plan: 'setting a lock aside', make: async () => worldFor('aside'), planAction: async session => valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'aside'}, signal))), takes: ['delete secrets']},
+	{plan: 'an undo', make: ended, planAction: async session => valueIn(await drainSteps(planUndo(session, {id: await newestBackup(session), acknowledge: []}, signal))), takes: ['update secrets']},
+	{plan: 'bringing an uninstall back', make: async () => worldOf(stuck, {live: live('web', 'more')}), planAction: async session => valueIn(await drainSteps(planCancelUninstall(session, release, signal))), takes: ['update secrets']},
 ];
 
 /** The session as it is for somebody who lacks rights; what was asked comes along. */
@@ -45,7 +45,7 @@ const without = (session: Session, denied: readonly string[]): {readonly session
 	const asked: string[] = [];
 	return {
 		asked,
-		session: {...session, cluster: {...session.cluster!, async may(questions) {
+		session: {...session, cluster: {...session.cluster!, async checkAccess(questions) {
 			const words = questions.map(({verb, resource}) => `${verb} ${resource}`);
 			asked.push(...words);
 			return {ok: true, value: words.map(word => !denied.includes(word))};
@@ -53,7 +53,7 @@ const without = (session: Session, denied: readonly string[]): {readonly session
 	};
 };
 
-describe.each(cases)('$plan', ({make, rehearse, takes}) => {
+describe.each(cases)('$plan', ({make, planAction: rehearse, takes}) => {
 	it('stops where a right that it takes is missing', async () => {
 		const {session} = await make();
 		const plan = await rehearse(without(session, takes).session);

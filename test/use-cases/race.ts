@@ -10,14 +10,14 @@ import {contentsOf, type Confirmed} from './writes-world.ts';
 export type Stranger = {readonly does: string; readonly write: (world: RollbackWorld) => void};
 
 /** A plan, and a world in which it was just confirmed. */
-export type Case = {readonly plan: string; readonly make: () => Promise<{readonly world: RollbackWorld; readonly confirmed: Confirmed}>};
+export type Case = {readonly plan: string; readonly make: () => Promise<{readonly backend: RollbackWorld; readonly confirmed: Confirmed}>};
 
 type Contents = ReturnType<typeof contentsOf>;
 
 /** How a plan ended that a stranger got in the way of. */
 export type Raced = {
 	readonly result: Result<WriteOutcome>;
-	readonly world: RollbackWorld;
+	readonly backend: RollbackWorld;
 	/** The records right before the stranger wrote, and right after. */
 	readonly before: Contents;
 	readonly written: Contents;
@@ -26,7 +26,7 @@ export type Raced = {
 
 /** Runs a plan with a stranger that writes before the call of this number. */
 export const race = async ({make}: Case, stranger: Stranger, index: number): Promise<Raced> => {
-	const {world, confirmed} = await make();
+	const {backend: world, confirmed} = await make();
 	let before = contentsOf(world);
 	let written = before;
 	let at: PortCall | null = null;
@@ -46,7 +46,7 @@ export const race = async ({make}: Case, stranger: Stranger, index: number): Pro
 	const result = await confirmed.run(session);
 	return {
 		result,
-		world,
+		backend: world,
 		written,
 		before,
 		at,
@@ -55,7 +55,7 @@ export const race = async ({make}: Case, stranger: Stranger, index: number): Pro
 
 /** The names of the calls of a plan that nobody gets in the way of. */
 export const callsOf = async ({make}: Case): Promise<readonly string[]> => {
-	const {world, confirmed} = await make();
+	const {backend: world, confirmed} = await make();
 	const names: string[] = [];
 	const {session} = interpose(world.session, {
 		before({name}) {

@@ -1,16 +1,16 @@
 import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
 import {fail} from '../../source/core/problem/problem.ts';
-import {recoverValues, type RecoverInput} from '../../source/use-cases/recover-values.ts';
+import {recoverValues, type RecoverValuesInput} from '../../source/use-cases/recover-values.ts';
 import {drain} from '../build/session.ts';
 import {demoSession} from '../drive/demo-session.ts';
 
 const never = new AbortController().signal;
-const input: RecoverInput = {
+const input: RecoverValuesInput = {
 	namespace: 'payments', name: 'api', revision: 1, file: 'values-1.yaml', overwrite: false, person: 'ada',
 };
 
-const recover = async (changes: Partial<RecoverInput> = {}, scenario = 'values-lost-helm4') => {
+const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'values-lost-helm4') => {
 	const demo = await demoSession({}, undefined, scenario);
 	const {result} = await drain(recoverValues(demo.session, {...input, ...changes}, never));
 	return {...demo, result};

@@ -99,7 +99,7 @@ describe('rights', () => {
 		const asked: string[] = [];
 		const world = worldOf([{revision: 1, status: 'superseded'}, {revision: 2, status: 'failed', manifest: objectOf('v1', 'Service', 'web')}], {live: [{apiVersion: 'v1', kind: 'Service', name: 'web', metadata: {annotations: marks}}]});
 		const plan = await plannedWith(world, {
-			async may(questions) {
+			async checkAccess(questions) {
 				asked.push(...questions.map(({verb, resource, namespace}) => `${verb} ${resource} ${namespace ?? ''}`));
 				return ok(questions.map(({verb, resource}) => verb === 'delete' && resource === 'services' ? false : null));
 			},
@@ -107,7 +107,7 @@ describe('rights', () => {
 		// What judging the release asks comes before
 		expect(asked.slice(-4)).toEqual(['create secrets shop', 'update secrets shop', 'delete services shop', 'create configmaps shop']);
 		expect(plan.reasons).toMatchObject([{code: 'may-not-write', object: 'Service/shop/web'}]);
-		expect(codes(await plannedWith(world, {may: async () => fail('forbidden', 'no')}))).toEqual([]);
+		expect(codes(await plannedWith(world, {checkAccess: async () => fail('forbidden', 'no')}))).toEqual([]);
 	});
 });
 

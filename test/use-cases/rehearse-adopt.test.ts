@@ -187,7 +187,7 @@ describe('what speaks against the whole', () => {
 
 	it('a right that is missing, found out before', async () => {
 		const world = adoptWorld([free]);
-		const cluster = {...world.session.cluster!, may: async (questions: readonly unknown[]) => ({ok: true as const, value: questions.map(() => false)})};
+		const cluster = {...world.session.cluster!, checkAccess: async (questions: readonly unknown[]) => ({ok: true as const, value: questions.map(() => false)})};
 		const confirmed = await confirmAdopt({...world.session, cluster}, {objects: ['cm/free']});
 		expect(confirmed.ok && confirmed.value.plan.reasons).toMatchObject([{code: 'may-not-write', object: 'ConfigMap/shop/free', message: 'You may not patch configmaps in shop, which this plan takes.'}]);
 	});

@@ -57,7 +57,7 @@ describe('rehearsing a rollback', () => {
 
 	it('asks the API server afresh', async () => {
 		const world = worldOf(stuck);
-		const session = {...world.session, cluster: {...world.session.cluster!, discover: async () => ok({kinds: [], unanswered: []})}};
+		const session = {...world.session, cluster: {...world.session.cluster!, discover: async () => ok({kinds: [], unavailableGroups: []})}};
 		expect(await planOf({...world, session}, {to: 1})).toMatchObject({verdict: 'stop', reasons: [{code: 'kind-not-served', object: 'v1 ConfigMap'}]});
 		const unnamed = await rehearse({...world, session});
 		expect(unnamed.result).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
@@ -100,7 +100,7 @@ describe('rehearsing a rollback', () => {
 
 	it('works on files, and says that it cannot run and what it did not check', async () => {
 		const world = worldOf(stuck);
-		const plan = await planOf({...world, session: {...world.session, world: 'folder', cluster: null, helm: null, readOnly: true}});
+		const plan = await planOf({...world, session: {...world.session, backend: 'folder', cluster: null, helm: null, readOnly: true}});
 		expect(plan).toMatchObject({verdict: 'go', unavailable: {code: 'folder'}, cluster: {uid: null}});
 		expect(plan.notes.join('\n')).toContain('Not checked');
 	});

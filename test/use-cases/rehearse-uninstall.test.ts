@@ -1,6 +1,6 @@
 /** What a rehearsal of an uninstall reads beyond the release's own objects, on a cluster in memory. */
 import {describe, expect, it} from 'vitest';
-import {createMemoryWorld} from '../../source/adapters/memory/world.ts';
+import {createMemoryBackend} from '../../source/adapters/memory/world.ts';
 import {fail} from '../../source/core/problem/problem.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Session} from '../../source/ports/session.ts';
@@ -30,7 +30,7 @@ const served = [
 ];
 
 const sessionOf = (told: readonly Told[], live: readonly Live[], others: readonly Told[] = []): Session => {
-	const memory = createMemoryWorld({
+	const memory = createMemoryBackend({
 		...bareScenario,
 		kinds: served,
 		records: [...told, ...others].map(one => recordOf(one)),
@@ -123,7 +123,7 @@ describe('a rehearsal of an uninstall', () => {
 			apiVersion: 'v1', kind: 'ConfigMap', name, namespace: 'shop', metadata: owned,
 		})));
 		const asked: Array<readonly string[]> = [];
-		const plan = await planIn({...session, cluster: {...session.cluster!, async may(questions) {
+		const plan = await planIn({...session, cluster: {...session.cluster!, async checkAccess(questions) {
 			const words = questions.map(({verb, resource}) => `${verb} ${resource}`);
 			asked.push(words);
 			return {ok: true, value: words.map(word => word !== 'create jobs')};

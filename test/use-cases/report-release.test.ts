@@ -1,14 +1,14 @@
 import {describe, expect, it} from 'vitest';
 import type {Session} from '../../source/ports/session.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {readOwnEntries} from '../../source/use-cases/read-own-entries.ts';
-import {reportRelease} from '../../source/use-cases/report/report-release.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {readReleaseJournal} from '../../source/use-cases/read-own-entries.ts';
+import {createReleaseReport} from '../../source/use-cases/report/report-release.ts';
 import {execute, planOf, worldOf} from './rollback-world.ts';
 import {confirmUndo, confirmUnlock, stuck, valueIn, worldFor} from './writes-world.ts';
 
 const {signal} = new AbortController();
 
-const reported = async (session: Session) => valueIn(await drained(reportRelease(session, {namespace: 'shop', name: 'web'}, signal)));
+const reported = async (session: Session) => valueIn(await drainSteps(createReleaseReport(session, {namespace: 'shop', name: 'web'}, signal)));
 
 describe('a report', () => {
 	it('tells what was seen before each act, what was decided and run, and how it is now', async () => {
@@ -86,7 +86,7 @@ describe('a report', () => {
 	});
 
 	it('of a release that is not there is a problem', async () => {
-		expect(await drained(reportRelease(worldFor('failed').session, {namespace: 'shop', name: 'other'}, signal))).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await drainSteps(createReleaseReport(worldFor('failed').session, {namespace: 'shop', name: 'other'}, signal))).toMatchObject({ok: false, problem: {code: 'not-found'}});
 	});
 });
 
@@ -100,7 +100,7 @@ describe('the person in the journal', () => {
 		}}};
 		const unlock = await confirmUnlock(session, 'failed');
 		valueIn(await unlock.run(session));
-		const entries = valueIn(await readOwnEntries(session, {namespace: 'shop', name: 'web'}));
+		const entries = valueIn(await readReleaseJournal(session, {namespace: 'shop', name: 'web'}));
 		return {people: [...new Set(entries.map(({person}) => person))], asked};
 	};
 

@@ -1,7 +1,7 @@
 /** One release of a cluster in memory, with a session on it, for tests of rollbacks. */
 import {Buffer} from 'node:buffer';
-import {createMemoryWorld, type MemoryWorld} from '../../source/adapters/memory/world.ts';
-import {noConfig} from '../../source/core/config/types.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../source/adapters/memory/world.ts';
+import {defaultConfig} from '../../source/core/config/types.ts';
 import type {RollbackOutcome} from '../../source/core/plan/outcome.ts';
 import type {RollbackPlan} from '../../source/core/plan/types.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
@@ -9,15 +9,15 @@ import type {JsonValue} from '../../source/core/record/types.ts';
 import {createRedactor} from '../../source/core/redact/create-redactor.ts';
 import type {Scenario, ScenarioLog} from '../../source/ports/scenario.ts';
 import type {Session} from '../../source/ports/session.ts';
-import type {Steps} from '../../source/ports/step.ts';
+import type {AsyncTask} from '../../source/ports/step.ts';
 import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
-import {rehearseRollback, type RehearsalInput} from '../../source/use-cases/rehearse-rollback.ts';
+import {planRollback, type RollbackInput} from '../../source/use-cases/rehearse-rollback.ts';
 import {stoppedClock, type StoppedClock} from '../contracts/stopped-clock.ts';
 import {began, kinds, recordOf, type Told} from '../core/plan/release.ts';
 
 export type RollbackWorld = {
 	readonly session: Session;
-	readonly memory: MemoryWorld;
+	readonly memory: MemoryBackend;
 	readonly clock: StoppedClock;
 };
 
@@ -50,7 +50,7 @@ export const bareScenario: Scenario = {
 /** A cluster one hour after the first record, with Helm 4.3.1. */
 export const worldOf = (told: readonly Told[], {live = [], logs = [], helmVersion = 'v4.3.1', session = {}}: Options = {}): RollbackWorld => {
 	const clock = stoppedClock(0);
-	const memory = createMemoryWorld({
+	const memory = createMemoryBackend({
 		...bareScenario,
 		helmVersion,
 		logs,
@@ -61,8 +61,8 @@ export const worldOf = (told: readonly Told[], {live = [], logs = [], helmVersio
 		memory,
 		clock,
 		session: {
-			world: 'cluster',
-			place: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', allNamespaces: true, mark: null, helmFlags: []},
+			backend: 'cluster',
+			location: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', allNamespaces: true, mark: null, helmFlags: []},
 			driver: 'secret',
 			store: memory.store,
 			writer: memory.writer,
@@ -73,8 +73,8 @@ export const worldOf = (told: readonly Told[], {live = [], logs = [], helmVersio
 			files: memory.files,
 			redactor: createRedactor(new TextEncoder().encode('tests')),
 			cache: new Map(),
-			config: noConfig,
-			ownFlags: ['--context=kind'],
+			config: defaultConfig,
+			connectionFlags: ['--context=kind'],
 			readOnly: false,
 			staleAfter: 900,
 			watchFor: null,
@@ -92,7 +92,7 @@ export type Drained<T> = {
 };
 
 /** Runs a use case to its end; `seen` is called with each partial value as it comes. */
-export const drained = async <T>(steps: Steps<T>, seen?: (value: T) => void): Promise<Drained<T>> => {
+export const drained = async <T>(steps: AsyncTask<T>, seen?: (value: T) => void): Promise<Drained<T>> => {
 	const partials: T[] = [];
 	const progress: string[] = [];
 	for (;;) {
@@ -113,10 +113,10 @@ export const drained = async <T>(steps: Steps<T>, seen?: (value: T) => void): Pr
 
 const never = new AbortController().signal;
 
-export const rehearse = async ({session}: RollbackWorld, input: Partial<RehearsalInput> = {}, signal: AbortSignal = never): Promise<Drained<RollbackPlan>> => drained(rehearseRollback(session, {namespace: null, name: 'web', to: null, acknowledge: [], flags: {}, ...input}, signal));
+export const rehearse = async ({session}: RollbackWorld, input: Partial<RollbackInput> = {}, signal: AbortSignal = never): Promise<Drained<RollbackPlan>> => drained(planRollback(session, {namespace: null, name: 'web', to: null, acknowledge: [], flags: {}, ...input}, signal));
 
 /** The plan of a rehearsal that must have ended well. */
-export const planOf = async (world: RollbackWorld, input: Partial<RehearsalInput> = {}): Promise<RollbackPlan> => {
+export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput> = {}): Promise<RollbackPlan> => {
 	const {result} = await rehearse(world, input);
 	if (!result.ok) {
 		throw new Error(`${result.problem.code}: ${result.problem.message}`);

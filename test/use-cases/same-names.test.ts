@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {fail} from '../../source/core/problem/problem.ts';
-import type {LedgerListing} from '../../source/ports/ledger-store.ts';
-import {sameNames} from '../../source/use-cases/same-names.ts';
+import type {ReleaseRecordListing} from '../../source/ports/ledger-store.ts';
+import {findSameNameReleases} from '../../source/use-cases/same-names.ts';
 import {buildStored} from '../build/record.ts';
 import {buildSession} from '../build/session.ts';
 
@@ -18,8 +18,8 @@ const records = [
 	buildStored({revision: 9, namespace: 'staging', name: 'other'}),
 ];
 
-const found = async (listing: Partial<LedgerListing> = {}, stored = records) => {
-	const steps = sameNames(buildSession(stored, {listing}).session, here, signal);
+const found = async (listing: Partial<ReleaseRecordListing> = {}, stored = records) => {
+	const steps = findSameNameReleases(buildSession(stored, {listing}).session, here, signal);
 	for (;;) {
 		const step = await steps.next();
 		if (step.done === true) {
@@ -28,7 +28,7 @@ const found = async (listing: Partial<LedgerListing> = {}, stored = records) => 
 	}
 };
 
-describe('sameNames', () => {
+describe('findSameNameReleases', () => {
 	it('finds the newest record of the name in each other place', async () => {
 		expect(await found()).toEqual({known: true, value: [
 			{
@@ -43,7 +43,7 @@ describe('sameNames', () => {
 	it('knows that there is none only where all could be read', async () => {
 		expect(await found({}, [])).toEqual({known: true, value: []});
 		expect(await found({narrowedTo: 'shop'}, [])).toMatchObject({known: false, why: 'forbidden', verb: 'list secrets in all namespaces'});
-		expect(await found({unread: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({known: false});
+		expect(await found({readErrors: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({known: false});
 	});
 
 	it('knows what it found all the same', async () => {

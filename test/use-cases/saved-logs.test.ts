@@ -2,7 +2,7 @@
 import {describe, expect, it} from 'vitest';
 import {fail} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
 import {hookOf} from '../core/plan/release.ts';
 import {confirmRepair, plainChoice} from './repair-world.ts';
 import {worldOf, type RollbackWorld} from './rollback-world.ts';
@@ -57,7 +57,7 @@ describe('the log of a Job that a hook left behind', () => {
 		const repair = await confirmRepair(session, choice);
 		let atDeletion: unknown = null;
 		const objects: Session['objects'] = {...memory.objects, async remove(...given) {
-			const [backup] = valueIn(await describeBackups(session));
+			const [backup] = valueIn(await listBackupSummaries(session));
 			atDeletion = {jobs: jobsIn(world), logs: await logsIn(world, backup!.id)};
 			return memory.objects.remove(...given);
 		}};

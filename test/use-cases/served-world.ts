@@ -3,9 +3,9 @@ import {mkdtemp, rm} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {createKubernetesCluster} from '../../source/adapters/kubernetes/cluster.ts';
-import {createKinds} from '../../source/adapters/kubernetes/kinds.ts';
-import {createKubernetesLedgerStore} from '../../source/adapters/kubernetes/ledger-store.ts';
-import {createKubernetesLedgerWriter} from '../../source/adapters/kubernetes/ledger-writer.ts';
+import {createDiscoveryCache} from '../../source/adapters/kubernetes/kinds.ts';
+import {createKubernetesReleaseStore} from '../../source/adapters/kubernetes/ledger-store.ts';
+import {createKubernetesReleaseWriter} from '../../source/adapters/kubernetes/ledger-writer.ts';
 import {createKubernetesObjectWriter} from '../../source/adapters/kubernetes/object-writer.ts';
 import {createFileSystem} from '../../source/adapters/node/file-system.ts';
 import type {Session} from '../../source/ports/session.ts';
@@ -59,17 +59,17 @@ export const servedWorld = async (records: readonly Told[] = stuck, groups: ApiS
 
 	const home = await mkdtemp(path.join(tmpdir(), 'helm-triage-served-'));
 	const connection = reach(server.url, {options: {requestTimeout: 2000}});
-	const store = createKubernetesLedgerStore(connection, {driver: 'secret', namespace: 'shop'});
+	const store = createKubernetesReleaseStore(connection, {driver: 'secret', namespace: 'shop'});
 	const {session} = worldOf(records);
 	return {
 		server,
 		home,
 		session: {
 			...session,
-			place: {...session.place, server: server.url},
+			location: {...session.location, server: server.url},
 			store,
-			writer: createKubernetesLedgerWriter(connection, store),
-			objects: createKubernetesObjectWriter(connection, createKinds(connection)),
+			writer: createKubernetesReleaseWriter(connection, store),
+			objects: createKubernetesObjectWriter(connection, createDiscoveryCache(connection)),
 			cluster: createKubernetesCluster(connection, {context: 'kind', server: server.url, namespace: 'shop'}),
 			helm: null,
 			files: createFileSystem({HOME: home, XDG_STATE_HOME: home}),

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {StoredRecord} from '../../source/core/object/stored-object.ts';
 import {fail, ok} from '../../source/core/problem/problem.ts';
 import type {Cluster} from '../../source/ports/cluster.ts';
-import {showPart, type ShowInput} from '../../source/use-cases/show-part.ts';
+import {readReleasePart, type ShowInput} from '../../source/use-cases/show-part.ts';
 import {buildStored} from '../build/record.ts';
 import {recordsOf} from '../build/recording.ts';
 import {buildSession, drain, type SessionInput} from '../build/session.ts';
@@ -14,7 +14,7 @@ const asked: ShowInput = {
 
 const show = async (records: readonly StoredRecord[], input: Partial<ShowInput>, world: SessionInput = {}) => {
 	const {session} = buildSession(records, world);
-	const {result, steps} = await drain(showPart(session, {...asked, ...input}, signal));
+	const {result, steps} = await drain(readReleasePart(session, {...asked, ...input}, signal));
 	return {result, steps};
 };
 
@@ -77,12 +77,12 @@ describe('the contents of a manifest', () => {
 		const {session} = buildSession([odd]);
 		const address = async (discovered: Awaited<ReturnType<Cluster['discover']>>): Promise<string | null | undefined> => {
 			const cluster = {discover: async () => discovered} as unknown as Cluster;
-			const {result} = await drain(showPart({...session, cluster}, {...asked, part: 'manifest', contents: true}, signal));
+			const {result} = await drain(readReleasePart({...session, cluster}, {...asked, part: 'manifest', contents: true}, signal));
 			return result.ok ? result.value.contents?.objects[0]?.address : undefined;
 		};
 
 		const kinds = [{apiVersion: 'example.com/v1', kind: 'Gadget', plural: 'gadgets', namespaced: false}];
-		expect(await address(ok({kinds, unanswered: []}))).toBe('Gadget.example.com/a');
+		expect(await address(ok({kinds, unavailableGroups: []}))).toBe('Gadget.example.com/a');
 		expect(await address(fail('forbidden', 'You may not.', null))).toBe('Gadget.example.com/payments/a');
 	});
 });

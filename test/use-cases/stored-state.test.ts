@@ -4,15 +4,15 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import {describe, expect, it, onTestFinished} from 'vitest';
-import {runningOutputs} from '../../source/adapters/helm/output-file.ts';
+import {listRunningHelmProcesses} from '../../source/adapters/helm/output-file.ts';
 import {createFileSystem} from '../../source/adapters/node/file-system.ts';
-import {readEntries} from '../../source/core/journal/journal-text.ts';
-import {readSaved} from '../../source/core/plan/undo/saved-records.ts';
+import {parseJournal} from '../../source/core/journal/journal-text.ts';
+import {parseBackup} from '../../source/core/plan/undo/saved-records.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {reportRelease} from '../../source/use-cases/report/report-release.ts';
-import {triageWatched} from '../../source/use-cases/triage-watched.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {createReleaseReport} from '../../source/use-cases/report/report-release.ts';
+import {triageAndWatchLock} from '../../source/use-cases/triage-watched.ts';
 import type {Told} from '../core/plan/release.ts';
 import {planOf, worldOf, writeAs} from './rollback-world.ts';
 import {confirmUnlock, live, stuck, valueIn} from './writes-world.ts';
@@ -32,7 +32,7 @@ const setUp = (records: readonly Told[]) => {
 	const session: Session = {
 		...world.session,
 		files: createFileSystem({XDG_STATE_HOME: home}),
-		helm: {...world.session.helm!, running: async () => runningOutputs(logs)},
+		helm: {...world.session.helm!, running: async () => listRunningHelmProcesses(logs)},
 	};
 	return {...world, session, home, logs, journal: path.join(home, 'helm-triage/journal.jsonl')};
 };
@@ -41,13 +41,13 @@ describe('stored formats', () => {
 	it('opens a journal and backups written before formats were versioned', async () => {
 		const {session, home} = setUp([]);
 		cpSync(path.join(import.meta.dirname, '../../fixtures/unversioned-state'), home, {recursive: true});
-		const place = {...session.place, server: 'https://127.0.0.1:36443'};
-		const {acts} = valueIn(await drained(reportRelease({...session, place}, {namespace: 'sample', name: 'web'}, signal)));
+		const place = {...session.location, server: 'https://127.0.0.1:36443'};
+		const {acts} = valueIn(await drainSteps(createReleaseReport({...session, location: place}, {namespace: 'sample', name: 'web'}, signal)));
 		expect(acts).toMatchObject([
 			{action: 'unlock', result: 'succeeded', clientDead: 'CI job was cancelled', seen: {verdict: 'stale'}, before: [{status: 'pending-upgrade'}, {status: 'deployed'}]},
 			{action: 'rollback', result: 'succeeded', before: [{status: 'failed'}, {status: 'deployed'}]},
 		]);
-		expect(valueIn(await describeBackups(session))).toMatchObject([
+		expect(valueIn(await listBackupSummaries(session))).toMatchObject([
 			{records: 2, plan: {action: 'rollback', writes: []}},
 			{records: 2, plan: {action: 'unlock', writes: [{operation: 'patch'}]}},
 		]);
@@ -58,10 +58,10 @@ describe('stored formats', () => {
 		const unlock = await confirmUnlock(session, 'failed');
 		const id = valueIn(await unlock.run(session)).backupId!;
 		const files = valueIn(await session.files.readBackup(id));
-		expect(readSaved(id, files)).toMatchObject({value: {plan: {format: 'helm-triage/backup/v1'}}});
+		expect(parseBackup(id, files)).toMatchObject({value: {plan: {format: 'helm-triage/backup/v1'}}});
 		const newer = files.map(({name, content}) => ({name, content: content.replace('backup/v1', 'backup/v2')}));
-		expect(readSaved(id, newer)).toMatchObject({problem: {code: 'input-unreadable', hint: 'Upgrade helm-triage to restore it.'}});
-		expect(readEntries(readFileSync(journal, 'utf8').replaceAll('journal/v1', 'journal/v2'))).toEqual({entries: [], unreadable: 5});
+		expect(parseBackup(id, newer)).toMatchObject({problem: {code: 'input-unreadable', hint: 'Upgrade helm-triage to restore it.'}});
+		expect(parseJournal(readFileSync(journal, 'utf8').replaceAll('journal/v1', 'journal/v2'))).toEqual({entries: [], unreadable: 5});
 	});
 });
 
@@ -71,13 +71,13 @@ describe('a rollback whose helm-triage was killed', () => {
 	const loseRun = (output: string, {records = deployed, pid = exitedPid, helmPid = exitedPid, host = os.hostname()} = {}) => {
 		const world = setUp(records);
 		const time = new Date().toISOString();
-		const entry = {time, host, pid, server: world.session.place.server, release: 'shop/web', action: 'rollback', digest: 'a', result: 'started'};
+		const entry = {time, host, pid, server: world.session.location.server, release: 'shop/web', action: 'rollback', digest: 'a', result: 'started'};
 		writeFileSync(world.journal, [{...entry, reason: 'from 2 to 1'}, {...entry, step: 'run'}].map(line => `${JSON.stringify(line)}\n`).join(''));
 		writeFileSync(path.join(world.logs, `${time.replaceAll(/[\-:]|\.\d+/gv, '')}-0-p${pid}-${helmPid}.raw`), output);
-		return {...world, results: () => readEntries(readFileSync(world.journal, 'utf8')).entries.map(({result}) => result)};
+		return {...world, results: () => parseJournal(readFileSync(world.journal, 'utf8')).entries.map(({result}) => result)};
 	};
 
-	const findings = async (session: Session) => valueIn(await drained(triageWatched(session, {namespace: 'shop', name: 'web', watchFor: 0}, signal))).triage.findings;
+	const findings = async (session: Session) => valueIn(await drainSteps(triageAndWatchLock(session, {namespace: 'shop', name: 'web', watchFor: 0}, signal))).triage.findings;
 
 	it.each([
 		['failed', 'Error: cluster unreachable\n', 'warning', 'Helm failed: cluster unreachable'],

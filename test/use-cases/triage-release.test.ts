@@ -50,7 +50,7 @@ describe('triageRelease', () => {
 	});
 
 	it('gives no command for a folder', async () => {
-		expect(await triage({world: 'folder', driver: null})).toMatchObject({value: {triage: {recommended: {id: 'rollback', command: null}}}});
+		expect(await triage({backend: 'folder', driver: null})).toMatchObject({value: {triage: {recommended: {id: 'rollback', command: null}}}});
 	});
 
 	it('passes on that there is no such release', async () => {

@@ -4,14 +4,14 @@ import {fail, ok, type Result} from '../../source/core/problem/problem.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Cluster, ListQuery} from '../../source/ports/cluster.ts';
 import type {Session} from '../../source/ports/session.ts';
-import type {Step} from '../../source/ports/step.ts';
+import type {TaskUpdate} from '../../source/ports/step.ts';
 import type {TriagedRelease} from '../../source/use-cases/triage-release.ts';
-import {triageWatched, type WatchedQuery} from '../../source/use-cases/triage-watched.ts';
+import {triageAndWatchLock, type TriageWatchQuery} from '../../source/use-cases/triage-watched.ts';
 import {rewritten} from '../build/rewritten.ts';
 import {drain} from '../build/session.ts';
 import {demoSession} from '../drive/demo-session.ts';
 
-const query: WatchedQuery = {
+const query: TriageWatchQuery = {
 	namespace: 'payments', name: 'api', live: true, watchFor: 3,
 };
 
@@ -34,10 +34,10 @@ const watched = async (during: (second: number) => void = () => undefined, chang
 	};
 };
 
-const run = async (session: Session, over: Partial<WatchedQuery> = {}, signal = new AbortController().signal) => drain(triageWatched(session, {...query, ...over}, signal));
+const run = async (session: Session, over: Partial<TriageWatchQuery> = {}, signal = new AbortController().signal) => drain(triageAndWatchLock(session, {...query, ...over}, signal));
 
 const rowOf = (result: Result<TriagedRelease>): string | undefined => result.ok ? result.value.triage.findings[0]?.row : result.problem.code;
-const progressOf = (steps: ReadonlyArray<Step<TriagedRelease>>): readonly string[] => steps.flatMap(step => step.kind === 'progress' && step.what.startsWith('watching') ? [step.what] : []);
+const progressOf = (steps: ReadonlyArray<TaskUpdate<TriagedRelease>>): readonly string[] => steps.flatMap(step => step.kind === 'progress' && step.what.startsWith('watching') ? [step.what] : []);
 
 /** The cluster with a pod list of its own, and the object that Helm writes once `written` says so. */
 const over = (session: Session, cluster: Partial<Cluster>): Session => ({...session, cluster: {...session.cluster!, ...cluster}});
@@ -110,7 +110,7 @@ describe('a lock that is watched', () => {
 		const {session, slept} = await watched();
 		await run(session, {watchFor: 0});
 		await run(session, {namespace: 'shop', name: 'web'});
-		await run({...session, world: 'folder'});
+		await run({...session, backend: 'folder'});
 		expect(slept).toEqual([]);
 	});
 });

@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
-import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
+import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
 import type {UndoPlan} from '../../source/core/plan/undo/undo-plan.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeUnlock} from '../../source/use-cases/execute-unlock.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
-import {executeUndo, rehearseUndo} from '../../source/use-cases/undo.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUnlock} from '../../source/use-cases/rehearse-unlock.ts';
+import {executeUndo, planUndo} from '../../source/use-cases/undo.ts';
 import {execute, planOf, worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
 import {live, stuck, valueIn} from './writes-world.ts';
 
@@ -15,15 +15,15 @@ const {signal} = new AbortController();
 const release = {namespace: 'shop', name: 'web', acknowledge: []};
 
 /** Ends the lock, and gives the id of the backup. */
-const unlocked = async ({session}: RollbackWorld, way: UnlockWay): Promise<string> => {
-	const plan = valueIn(await drained(rehearseUnlock(session, {...release, way}, signal)));
-	const {backupId} = valueIn(await drained(executeUnlock(session, {plan, way}, signal)));
+const unlocked = async ({session}: RollbackWorld, way: UnlockStrategy): Promise<string> => {
+	const plan = valueIn(await drainSteps(planUnlock(session, {...release, strategy: way}, signal)));
+	const {backupId} = valueIn(await drainSteps(executeUnlock(session, {plan, strategy: way}, signal)));
 	return backupId!;
 };
 
-const planned = async (session: Session, id: string): Promise<UndoPlan> => valueIn(await drained(rehearseUndo(session, {id, acknowledge: []}, signal)));
+const planned = async (session: Session, id: string): Promise<UndoPlan> => valueIn(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
 
-const undone = async (session: Session, id: string): Promise<WriteOutcome> => valueIn(await drained(executeUndo(session, {id, plan: await planned(session, id)}, signal)));
+const undone = async (session: Session, id: string): Promise<WriteOutcome> => valueIn(await drainSteps(executeUndo(session, {id, plan: await planned(session, id)}, signal)));
 
 const contents = ({memory}: RollbackWorld) => Object.fromEntries(memory.records.all().map(({object: {name, labels, annotations, type}, payload}) => [name, {
 	labels, annotations, type, payload,
@@ -32,11 +32,11 @@ const contents = ({memory}: RollbackWorld) => Object.fromEntries(memory.records.
 const newest = 'sh.helm.release.v1.web.v3';
 
 describe('undo', () => {
-	it.each<{way: UnlockWay; objects: readonly string[]}>([
-		{way: 'failed', objects: []},
-		{way: 'deployed', objects: ['web', 'new']},
-		{way: 'aside', objects: ['web']},
-	])('puts back what "$way" wrote, byte for byte', async ({way, objects}) => {
+	it.each<{strategy: UnlockStrategy; objects: readonly string[]}>([
+		{strategy: 'failed', objects: []},
+		{strategy: 'deployed', objects: ['web', 'new']},
+		{strategy: 'aside', objects: ['web']},
+	])('puts back what "$way" wrote, byte for byte', async ({strategy: way, objects}) => {
 		const world = worldOf(stuck, {live: live(...objects)});
 		const before = contents(world);
 		const id = await unlocked(world, way);
@@ -80,7 +80,7 @@ describe('undo', () => {
 		expect(await planned(world.session, id)).toMatchObject({verdict: 'stop', reasons: [{code: 'record-changed', object: newest}]});
 	});
 
-	it.each<UnlockWay>(['failed', 'aside'])('says that there is nothing to put back when all is as it was before "%s"', async way => {
+	it.each<UnlockStrategy>(['failed', 'aside'])('says that there is nothing to put back when all is as it was before "%s"', async way => {
 		const world = worldOf(stuck, {live: live('web')});
 		const id = await unlocked(world, way);
 		await undone(world.session, id);
@@ -120,14 +120,14 @@ describe('undo', () => {
 		const id = await unlocked(world, 'failed');
 		const plan = await planned(world.session, id);
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		expect(await drained(executeUndo(world.session, {id, plan}, signal))).toMatchObject({ok: false, problem: {code: 'moved'}});
+		expect(await drainSteps(executeUndo(world.session, {id, plan}, signal))).toMatchObject({ok: false, problem: {code: 'moved'}});
 	});
 
 	it('says what is wrong with a backup that is not there, or not whole', async () => {
 		const {session} = worldOf(stuck);
-		expect(await drained(rehearseUndo(session, {id: 'none', acknowledge: []}, signal))).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await drainSteps(planUndo(session, {id: 'none', acknowledge: []}, signal))).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		await session.files.backup('old', [{name: `${newest}.json`, content: '{}'}]);
-		expect(await drained(rehearseUndo(session, {id: 'old', acknowledge: []}, signal))).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('_plan.json') as string}});
+		expect(await drainSteps(planUndo(session, {id: 'old', acknowledge: []}, signal))).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('_plan.json') as string}});
 	});
 
 	it('can be taken back in turn, for a record that was written', async () => {

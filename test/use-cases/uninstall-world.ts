@@ -1,13 +1,13 @@
 /** Releases in a cluster in memory that are taken away, and the plans of it, for tests. */
 import type {Plan} from '../../source/core/plan/types.ts';
 import type {UndoPlan} from '../../source/core/plan/undo/undo-plan.ts';
-import type {BringBackPlan, UninstallOutcome, UninstallPlan} from '../../source/core/plan/uninstall/types.ts';
+import type {CancelUninstallPlan, UninstallOutcome, UninstallPlan} from '../../source/core/plan/uninstall/types.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {executeBringBack, executeUninstall} from '../../source/use-cases/execute-uninstall.ts';
-import {rehearseBringBack, rehearseUninstall, type UninstallInput} from '../../source/use-cases/rehearse-uninstall.ts';
-import {executeUndo, rehearseUndo} from '../../source/use-cases/undo.ts';
+import {executeCancelUninstall, executeUninstall} from '../../source/use-cases/execute-uninstall.ts';
+import {planCancelUninstall, planUninstall, type UninstallInput} from '../../source/use-cases/rehearse-uninstall.ts';
+import {executeUndo, planUndo} from '../../source/use-cases/undo.ts';
 import {configMaps, marks, type Told} from '../core/plan/release.ts';
 import {drained, type Drained, type RollbackWorld} from './rollback-world.ts';
 import {valueIn, type Confirmed} from './writes-world.ts';
@@ -29,7 +29,7 @@ export const held = (name: string, ...finalizers: readonly string[]) => ({
 });
 
 /** Rehearses; everything that is not said is as a person would have it who says nothing. */
-export const rehearse = async (session: Session, input: Partial<UninstallInput> = {}, signal: AbortSignal = never): Promise<Drained<UninstallPlan>> => drained(rehearseUninstall(session, {
+export const rehearse = async (session: Session, input: Partial<UninstallInput> = {}, signal: AbortSignal = never): Promise<Drained<UninstallPlan>> => drained(planUninstall(session, {
 	namespace: null, name: 'web', keepHistory: false, acknowledge: [], flags: {}, ...input,
 }, signal));
 
@@ -52,23 +52,23 @@ export const taken = async (world: RollbackWorld, plan: UninstallPlan, watching:
 };
 
 /** The plan that takes an uninstall back. */
-export const backPlan = async ({session}: RollbackWorld, acknowledge: readonly string[] = []): Promise<BringBackPlan> => {
-	const {result} = await drained(rehearseBringBack(session, {namespace: 'shop', name: 'web', acknowledge}, never));
+export const backPlan = async ({session}: RollbackWorld, acknowledge: readonly string[] = []): Promise<CancelUninstallPlan> => {
+	const {result} = await drained(planCancelUninstall(session, {namespace: 'shop', name: 'web', acknowledge}, never));
 	return valueIn(result);
 };
 
 /** How taking it back ended. */
-export const bringBack = async ({session}: RollbackWorld, plan: BringBackPlan): Promise<Result<WriteOutcome>> => {
-	const {result} = await drained(executeBringBack(session, {plan}, never));
+export const bringBack = async ({session}: RollbackWorld, plan: CancelUninstallPlan): Promise<Result<WriteOutcome>> => {
+	const {result} = await drained(executeCancelUninstall(session, {plan}, never));
 	return result;
 };
 
 /** Confirms to take an uninstall back. */
 export const confirmBringBack = async (session: Session): Promise<Confirmed> => {
-	const {result} = await drained(rehearseBringBack(session, {namespace: 'shop', name: 'web', acknowledge: []}, never));
+	const {result} = await drained(planCancelUninstall(session, {namespace: 'shop', name: 'web', acknowledge: []}, never));
 	const plan = valueIn(result);
 	return {async run(running_) {
-		const {result: ended} = await drained(executeBringBack(running_, {plan}, never));
+		const {result: ended} = await drained(executeCancelUninstall(running_, {plan}, never));
 		return ended;
 	}};
 };
@@ -76,7 +76,7 @@ export const confirmBringBack = async (session: Session): Promise<Confirmed> => 
 /** The plan that puts a backup back, some time later: a backup of its own must not have the same name. */
 export const undoPlan = async ({session}: RollbackWorld, id: string): Promise<UndoPlan> => {
 	await session.clock.sleep(1_000_000, never);
-	const {result} = await drained(rehearseUndo(session, {id, acknowledge: []}, never));
+	const {result} = await drained(planUndo(session, {id, acknowledge: []}, never));
 	return valueIn(result);
 };
 

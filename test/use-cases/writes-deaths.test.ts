@@ -1,26 +1,26 @@
 /** Our process is killed at every call of every plan of our own writes: before it, and after it was done and never answered. */
 import {isDeepStrictEqual} from 'node:util';
 import {beforeAll, describe, expect, it} from 'vitest';
-import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
+import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
 import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {drained} from '../../source/use-cases/progress.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
 import {triageRelease} from '../../source/use-cases/triage-release.ts';
-import {rehearseUndo} from '../../source/use-cases/undo.ts';
+import {planUndo} from '../../source/use-cases/undo.ts';
 import {callsToTry, death, interpose} from './interposed.ts';
 import {confirmRepair, objectRepairs, objectsOf, repairCases, repairWorld, timelessOf} from './repair-world.ts';
 import {worldOf, type RollbackWorld} from './rollback-world.ts';
-import {confirmBringBack, planIn, running, stuck as stuckUninstall, taken} from './uninstall-world.ts';
+import {confirmBringBack, planIn, running, stuck, taken} from './uninstall-world.ts';
 import {adoptable, confirmAdoption, confirmUndo, confirmUnlock, contentsOf, live, statusesOf, valueIn, worldFor, type Confirmed} from './writes-world.ts';
 
 const {signal} = new AbortController();
 
 type Begun = {
-	readonly world: RollbackWorld;
+	readonly backend: RollbackWorld;
 	readonly confirmed: Confirmed;
 	/** Plans the whole act anew from the state that was left. */
-	readonly again: (session: Session) => Promise<Confirmed>;
+	readonly replan: (session: Session) => Promise<Confirmed>;
 };
 
 /** Marks of two objects: adopted, or let go. */
@@ -36,7 +36,7 @@ type Case = {
 	readonly begin: () => Promise<Begun>;
 };
 
-const ways: readonly UnlockWay[] = ['failed', 'deployed', 'aside'];
+const ways: readonly UnlockStrategy[] = ['failed', 'deployed', 'aside'];
 
 /** A record that was made anew has a new creation time, so that its lock is young again. */
 const later = async ({session}: RollbackWorld): Promise<void> => session.clock.sleep(1_200_000, signal);
@@ -47,7 +47,7 @@ const cases: readonly Case[] = [
 		undoable: true,
 		async begin() {
 			const world = worldFor(way);
-			return {world, confirmed: await confirmUnlock(world.session, way), again: async session => confirmUnlock(session, way)};
+			return {backend: world, confirmed: await confirmUnlock(world.session, way), replan: async session => confirmUnlock(session, way)};
 		},
 	})),
 	...ways.map((way): Case => ({
@@ -58,7 +58,7 @@ const cases: readonly Case[] = [
 			const unlock = await confirmUnlock(world.session, way);
 			const {backupId} = valueIn(await unlock.run(world.session));
 			await later(world);
-			return {world, confirmed: await confirmUndo(world.session, backupId!), again: async session => confirmUndo(session, backupId!)};
+			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
 		},
 	})),
 ];
@@ -69,8 +69,8 @@ const uninstalls: readonly Case[] = [
 		plan: 'uninstall --bring-back',
 		undoable: true,
 		async begin() {
-			const world = worldOf([{...running[0]!, status: 'deployed'}, stuckUninstall[1]!], {live: live('web', 'more')});
-			return {world, confirmed: await confirmBringBack(world.session), again: confirmBringBack};
+			const world = worldOf([{...running[0]!, status: 'deployed'}, stuck[1]!], {live: live('web', 'more')});
+			return {backend: world, confirmed: await confirmBringBack(world.session), replan: confirmBringBack};
 		},
 	},
 	{
@@ -80,7 +80,7 @@ const uninstalls: readonly Case[] = [
 			const world = worldOf(running, {live: live('web', 'more')});
 			const {backupId} = valueIn(await taken(world, await planIn(world)));
 			await later(world);
-			return {world, confirmed: await confirmUndo(world.session, backupId!), again: async session => confirmUndo(session, backupId!)};
+			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
 		},
 	},
 	...adoptions.map(({plan, letGo}): Case => ({
@@ -88,7 +88,7 @@ const uninstalls: readonly Case[] = [
 		undoable: true,
 		async begin() {
 			const world = adoptable(letGo);
-			return {world, confirmed: await confirmAdoption(world.session, letGo), again: async session => confirmAdoption(session, letGo)};
+			return {backend: world, confirmed: await confirmAdoption(world.session, letGo), replan: async session => confirmAdoption(session, letGo)};
 		},
 	})),
 	{
@@ -99,7 +99,7 @@ const uninstalls: readonly Case[] = [
 			const adoption = await confirmAdoption(world.session, false);
 			const {backupId} = valueIn(await adoption.run(world.session));
 			await later(world);
-			return {world, confirmed: await confirmUndo(world.session, backupId!), again: async session => confirmUndo(session, backupId!)};
+			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
 		},
 	},
 ];
@@ -113,16 +113,16 @@ const repairs: readonly Case[] = [
 		contents: timelessOf,
 		async begin() {
 			const world = repairWorld(told);
-			return {world, confirmed: await confirmRepair(world.session, told.choice), again: async session => confirmRepair(session, told.choice)};
+			return {backend: world, confirmed: await confirmRepair(world.session, told.choice), replan: async session => confirmRepair(session, told.choice)};
 		},
 	})),
-	...objectRepairs.map(({plan, choice, world: make}): Case => ({
+	...objectRepairs.map(({plan, choice, backend: make}): Case => ({
 		plan,
 		undoable: false,
 		contents: objectsOf,
 		async begin() {
 			const world = make();
-			return {world, confirmed: await confirmRepair(world.session, choice), again: async session => confirmRepair(session, choice)};
+			return {backend: world, confirmed: await confirmRepair(world.session, choice), replan: async session => confirmRepair(session, choice)};
 		},
 	})),
 	{
@@ -135,7 +135,7 @@ const repairs: readonly Case[] = [
 			const repair = await confirmRepair(world.session, told.choice);
 			const {backupId} = valueIn(await repair.run(world.session));
 			await later(world);
-			return {world, confirmed: await confirmUndo(world.session, backupId!), again: async session => confirmUndo(session, backupId!)};
+			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
 		},
 	},
 ];
@@ -158,10 +158,10 @@ const isReadable = async (session: Session, {memory}: RollbackWorld, isClean: bo
 		return;
 	}
 
-	const {history} = valueIn(await drained(loadHistory(session, {namespace: 'shop', name: 'web'}, signal)));
+	const {history} = valueIn(await drainSteps(loadHistory(session, {namespace: 'shop', name: 'web'}, signal)));
 	expect(!isClean || history.revisions.every(({fault, mismatches}) => fault === null && mismatches.length === 0)).toBe(true);
 	expect(history.believed.deployed).not.toBeNull();
-	const {triage} = valueIn(await drained(triageRelease(session, {namespace: 'shop', name: 'web', live: true}, signal)));
+	const {triage} = valueIn(await drainSteps(triageRelease(session, {namespace: 'shop', name: 'web', live: true}, signal)));
 	expect(triage.release.name).toBe('web');
 };
 
@@ -170,7 +170,7 @@ describe.each([...cases, ...uninstalls, ...repairs])('the process is killed whil
 	let wanted: unknown;
 
 	beforeAll(async () => {
-		const {world, confirmed} = await begin();
+		const {backend: world, confirmed} = await begin();
 		const names: string[] = [];
 		const {session} = interpose(world.session, {
 			before({name}) {
@@ -185,7 +185,7 @@ describe.each([...cases, ...uninstalls, ...repairs])('the process is killed whil
 
 	it.each(['before', 'after'] as const)('%s any call: the ledger is readable, the backup is there, and undo or the same act again works', async moment => {
 		for (const index of calls) {
-			const {world, confirmed, again} = await begin();
+			const {backend: world, confirmed, replan: again} = await begin();
 			const start = contents(world);
 			const backups = world.memory.files.backups.size;
 			const {session} = interpose(world.session, kill(index, moment));
@@ -198,13 +198,13 @@ describe.each([...cases, ...uninstalls, ...repairs])('the process is killed whil
 			if (JSON.stringify(left) !== JSON.stringify(start)) {
 				// Something was written: then everything was saved before
 				expect(world.memory.files.backups.size).toBe(backups + 1);
-				const [newest] = valueIn(await describeBackups(next));
+				const [newest] = valueIn(await listBackupSummaries(next));
 				expect(newest?.plan).not.toBeNull();
 				if (undoable) {
 					const undo = await confirmUndo(next, newest!.id);
 					valueIn(await undo.run(next));
 					expect(contents(world)).toEqual(start);
-					expect(valueIn(await drained(rehearseUndo(next, {id: newest!.id, acknowledge: []}, signal)))).toMatchObject({verdict: 'stop', reasons: [{code: 'nothing-to-undo'}]});
+					expect(valueIn(await drainSteps(planUndo(next, {id: newest!.id, acknowledge: []}, signal)))).toMatchObject({verdict: 'stop', reasons: [{code: 'nothing-to-undo'}]});
 					await later(world);
 				} else if (isDeepStrictEqual(left, wanted)) {
 					continue;

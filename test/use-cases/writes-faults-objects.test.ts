@@ -1,9 +1,9 @@
 /** What a repair of a live object does when the API server, the connection, the token or the disk fails at its write. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {RepairChoice} from '../../source/core/plan/repair/types.ts';
+import type {RepairOptions} from '../../source/core/plan/repair/types.ts';
 import {fail} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
 import {failure} from '../contracts/api-replies.ts';
 import type {ApiObject, ApiReply, ApiRequest} from '../contracts/api-types.ts';
 import {hookOf, marks, type Told} from '../core/plan/release.ts';
@@ -21,7 +21,7 @@ const groups = {
 
 type Case = {
 	readonly plan: string;
-	readonly choice: RepairChoice;
+	readonly choice: RepairOptions;
 	readonly records: readonly Told[];
 	readonly method: 'DELETE' | 'PATCH';
 	readonly objects: readonly ApiObject[];
@@ -118,7 +118,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		expect(await left()).toEqual(finalizers);
 		expect(await statuses(session)).toEqual(['deployed/deployed']);
 
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 1, plan: {action: 'repair'}});
 		const files = valueIn(await session.files.readBackup(backup!.id));
 		expect(files.map(file => file.name)).toContain(saved);
@@ -155,7 +155,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 			return failure(503, 'ServiceUnavailable', 'shutting down');
 		}));
 		expect(await repair.run(session)).toMatchObject({ok: false, problem: {code: expect.stringMatching(/unreachable|server-error/v) as string, message: expect.stringContaining('is not known') as string}});
-		expect(valueIn(await describeBackups(session))[0]).toMatchObject({records: 1});
+		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 1});
 	});
 
 	it('the disk is full when records and object are to be saved: nothing is written', async () => {

@@ -2,7 +2,7 @@
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {fail} from '../../source/core/problem/problem.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
 import {failure} from '../contracts/api-replies.ts';
 import type {Told} from '../core/plan/release.ts';
 import {answerLost, atWrite, faults, later, statuses, storing} from './faults.ts';
@@ -47,7 +47,7 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 		expect(result).toMatchObject({ok: false, problem: {code, message: expect.stringMatching(/\S.{20}/v) as string}});
 		expect(await statuses(session)).toEqual(untouched);
 
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 2, plan: {action: 'uninstall'}});
 		const {entries} = valueIn(await session.files.readJournal());
 		expect(entries.at(-1)).toMatchObject({step: null, result: 'failed', person: 'jo@example.test'});
@@ -77,7 +77,7 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 			return failure(503, 'ServiceUnavailable', 'shutting down');
 		}));
 		expect(await bringBack.run(session)).toMatchObject({ok: false, problem: {code: expect.stringMatching(/unreachable|server-error/v) as string, message: expect.stringContaining('is not known') as string}});
-		expect(valueIn(await describeBackups(session))[0]).toMatchObject({records: 2});
+		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 2});
 	});
 
 	it('the disk is full when the records are to be saved: nothing is written', async () => {

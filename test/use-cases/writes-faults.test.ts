@@ -1,13 +1,13 @@
 /** What a plan of two writes does when the API server, the connection, the token or the disk fails at one of them. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {createFileSystem} from '../../source/adapters/node/file-system.ts';
-import {marksOf} from '../../source/core/drift/marks.ts';
+import {readHelmOwnership} from '../../source/core/drift/marks.ts';
 import {applyJsonPatch, type JsonPatch} from '../../source/core/object/json-patch.ts';
-import {readSaved} from '../../source/core/plan/undo/saved-records.ts';
+import {parseBackup} from '../../source/core/plan/undo/saved-records.ts';
 import {fail} from '../../source/core/problem/problem.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
 import type {Session} from '../../source/ports/session.ts';
-import {describeBackups} from '../../source/use-cases/describe-backups.ts';
+import {listBackupSummaries} from '../../source/use-cases/describe-backups.ts';
 import {failure} from '../contracts/api-replies.ts';
 import {answerToReview} from '../contracts/api-reviews.ts';
 import type {ApiReply, ApiRequest} from '../contracts/api-types.ts';
@@ -44,7 +44,7 @@ describe.each([1, 2])('at write %i of 2', number => {
 		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? code : 'action-failed', message: expect.stringMatching(/\S.{20}/v) as string}});
 		expect(await statuses(session)).toEqual(number === 1 ? untouched : half);
 
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 3, plan: {action: 'unlock'}});
 		const {entries} = valueIn(await session.files.readJournal());
 		expect(entries.at(-1)).toMatchObject({step: null, result: 'failed', person: 'jo@example.test'});
@@ -95,7 +95,7 @@ describe.each([1, 2])('at write %i of 2', number => {
 		}));
 		const result = await unlock.run(session);
 		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? expect.stringMatching(/unreachable|server-error/v) as string : 'action-failed', message: expect.stringContaining('is not known') as string}});
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 3});
 		const read = valueIn(await session.files.readBackup(backup!.id));
 		expect(read.filter(({name}) => !name.startsWith('_'))).toHaveLength(3);
@@ -138,7 +138,7 @@ describe('the disk', () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		expect(await unlock.run(journalUntil(world.session, 0))).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(await statuses(world.session)).toEqual(untouched);
-		expect(valueIn(await describeBackups(world.session))).toEqual([]);
+		expect(valueIn(await listBackupSummaries(world.session))).toEqual([]);
 	});
 
 	it('is full when the records are to be saved: nothing is written, and no half backup is left', async () => {
@@ -178,9 +178,9 @@ describe('a backup on disk', () => {
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		valueIn(await unlock.run(session));
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		const files = valueIn(await session.files.readBackup(backup!.id));
-		const saved = valueIn(readSaved(backup!.id, files));
+		const saved = valueIn(parseBackup(backup!.id, files));
 		expect(saved.records.map(record => decodeRecord(record, {maxBytes: 1_000_000}).release?.status)).toEqual(['superseded', 'deployed', 'pending-upgrade']);
 		const undo = await confirmUndo(session, backup!.id);
 		valueIn(await undo.run(later(session, 1)));
@@ -196,7 +196,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		const answers = await world.session.cluster!.read(['one', 'two'].map(name => ({
 			apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name,
 		})), signal);
-		return answers.map(answer => answer.ok && answer.value.found === 'here' ? marksOf(answer.value.value).release : 'gone');
+		return answers.map(answer => answer.ok && answer.value.found === 'here' ? readHelmOwnership(answer.value.value).release : 'gone');
 	};
 
 	const before = async () => {
@@ -226,7 +226,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? code : 'action-failed', message: expect.stringMatching(/\S.{20}/v) as string}});
 		expect(await owners()).toEqual([number === 1 ? null : 'web', null]);
 
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 3, plan: {action: 'adopt'}});
 		const files = valueIn(await session.files.readBackup(backup!.id));
 		expect(files.map(({name}) => name)).toEqual(expect.arrayContaining(['objects/ConfigMap%shop%one.json', 'objects/ConfigMap%shop%two.json']));
@@ -343,7 +343,7 @@ describe('at the making of a new revision', () => {
 		mapped.script(null);
 		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('Done before that: write revision 3') as string}});
 		expect(await statuses(session)).toEqual(['deployed/deployed', ...before]);
-		const [backup] = valueIn(await describeBackups(session));
+		const [backup] = valueIn(await listBackupSummaries(session));
 		const undo = await confirmUndo(session, backup!.id);
 		valueIn(await undo.run(later(session, 1)));
 		expect(await statuses(session)).toEqual(before);

@@ -111,15 +111,15 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 	],
 };
 
-const cases = objectRepairs.flatMap(({plan, choice, world: make}) => meddlers[plan]!.map(meddler => ({
+const cases = objectRepairs.flatMap(({plan, choice, backend: make}) => meddlers[plan]!.map(meddler => ({
 	plan,
 	does: meddler.does,
 	meddler,
-	told: {
+	formatted: {
 		plan,
 		async make() {
 			const world = make();
-			return {world, confirmed: await confirmRepair(world.session, choice)};
+			return {backend: world, confirmed: await confirmRepair(world.session, choice)};
 		},
 	} satisfies Case,
 })));
@@ -128,7 +128,7 @@ it('every repair of a live object has somebody in its way', () => {
 	expect(Object.keys(meddlers).toSorted()).toEqual(objectRepairs.map(({plan}) => plan).toSorted());
 });
 
-describe.each(cases)('$plan, and $does', {timeout: 120_000}, ({told, meddler: {does, target, leaves, write}}) => {
+describe.each(cases)('$plan, and $does', {timeout: 120_000}, ({formatted: told, meddler: {does, target, leaves, write}}) => {
 	let calls: readonly string[];
 
 	beforeAll(async () => {
@@ -141,7 +141,7 @@ describe.each(cases)('$plan, and $does', {timeout: 120_000}, ({told, meddler: {d
 		for (const index of callsToTry(calls)) {
 			let left: unknown = null;
 			let isChanged = false;
-			const {result, world, written, before, at} = await race(told, {
+			const {result, backend: world, written, before, at} = await race(told, {
 				does,
 				write(its) {
 					const was = objectIn(its, target);

@@ -1,6 +1,6 @@
 /** Somebody else writes at every point of every plan of our own writes. */
 import {beforeAll, describe, expect, it} from 'vitest';
-import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
+import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import {ownedBy} from './adopt-world.ts';
 import {callsToTry} from './interposed.ts';
@@ -122,14 +122,14 @@ const strangersToObjects: readonly Stranger[] = [
 	},
 ];
 
-const ways: readonly UnlockWay[] = ['failed', 'deployed', 'aside'];
+const ways: readonly UnlockStrategy[] = ['failed', 'deployed', 'aside'];
 
 const cases: readonly Case[] = [
 	...ways.map((way): Case => ({
 		plan: `unlock --to ${way}`,
 		async make() {
 			const world = worldFor(way);
-			return {world, confirmed: await confirmUnlock(world.session, way)};
+			return {backend: world, confirmed: await confirmUnlock(world.session, way)};
 		},
 	})),
 	...ways.map((way): Case => ({
@@ -139,7 +139,7 @@ const cases: readonly Case[] = [
 			const unlock = await confirmUnlock(world.session, way);
 			const done = await unlock.run(world.session);
 			await world.session.clock.sleep(1000, new AbortController().signal);
-			return {world, confirmed: await confirmUndo(world.session, done.ok ? done.value.backupId! : '')};
+			return {backend: world, confirmed: await confirmUndo(world.session, done.ok ? done.value.backupId! : '')};
 		},
 	})),
 ];
@@ -149,7 +149,7 @@ const adoptions: readonly Case[] = [
 		plan: letGo ? 'adopt --let-go' : 'adopt',
 		async make() {
 			const world = adoptable(letGo);
-			return {world, confirmed: await confirmAdoption(world.session, letGo)};
+			return {backend: world, confirmed: await confirmAdoption(world.session, letGo)};
 		},
 	})),
 	{
@@ -159,7 +159,7 @@ const adoptions: readonly Case[] = [
 			const adoption = await confirmAdoption(world.session, false);
 			const done = await adoption.run(world.session);
 			await world.session.clock.sleep(1000, new AbortController().signal);
-			return {world, confirmed: await confirmUndo(world.session, done.ok ? done.value.backupId! : '')};
+			return {backend: world, confirmed: await confirmUndo(world.session, done.ok ? done.value.backupId! : '')};
 		},
 	},
 ];
@@ -169,7 +169,7 @@ const repairs: readonly Case[] = repairCases.map((told): Case => ({
 	plan: told.plan,
 	async make() {
 		const world = repairWorld(told);
-		return {world, confirmed: await confirmRepair(world.session, told.choice)};
+		return {backend: world, confirmed: await confirmRepair(world.session, told.choice)};
 	},
 }));
 
@@ -178,7 +178,7 @@ const bringBack: Case = {
 	plan: 'uninstall --bring-back',
 	async make() {
 		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'uninstalling'}], {live: live('web', 'new')});
-		return {world, confirmed: await confirmBringBack(world.session)};
+		return {backend: world, confirmed: await confirmBringBack(world.session)};
 	},
 };
 
@@ -193,7 +193,7 @@ describe.each([...cases, bringBack, ...repairs])('somebody else writes while $pl
 		const lastWrite = calls.findLastIndex(name => ['rewrite', 'remove', 'restore'].includes(name));
 		const lastLook = calls.findLastIndex(name => name === 'list' || name === 'read');
 		for (const index of callsToTry(calls)) {
-			const {result, world, written, before, at} = await race(told, stranger, index);
+			const {result, backend: world, written, before, at} = await race(told, stranger, index);
 			expect(at).not.toBeNull();
 			const changed = Object.keys({...before, ...written}).filter(name => JSON.stringify(before[name]) !== JSON.stringify(written[name]));
 			const now = contentsOf(world);
@@ -226,7 +226,7 @@ describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_
 	it.each(strangersToObjects)('$does: nothing of it is lost, and it is named', async stranger => {
 		const lastWrite = calls.lastIndexOf('patch');
 		for (const index of callsToTry(calls)) {
-			const {result, world, written, before, at} = await race(told, stranger, index);
+			const {result, backend: world, written, before, at} = await race(told, stranger, index);
 			const changed = Object.keys({...before, ...written}).filter(name => JSON.stringify(before[name]) !== JSON.stringify(written[name]));
 			const now = contentsOf(world);
 			if (stranger.does === 'somebody labels the second object') {

@@ -1,5 +1,5 @@
 /** Locks in a cluster in memory, and the plans of our own writes that end them, for tests of what comes between. */
-import type {UnlockWay} from '../../source/core/command/unlock-way.ts';
+import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
 import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
 import type {Result} from '../../source/core/problem/problem.ts';
 import {decodeRecord} from '../../source/core/record/decode-record.ts';
@@ -7,9 +7,9 @@ import {isList, isMapping} from '../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../source/core/record/types.ts';
 import type {Session} from '../../source/ports/session.ts';
 import {executeUnlock} from '../../source/use-cases/execute-unlock.ts';
-import {drained} from '../../source/use-cases/progress.ts';
-import {rehearseUnlock} from '../../source/use-cases/rehearse-unlock.ts';
-import {executeUndo, rehearseUndo} from '../../source/use-cases/undo.ts';
+import {drainSteps} from '../../source/use-cases/progress.ts';
+import {planUnlock} from '../../source/use-cases/rehearse-unlock.ts';
+import {executeUndo, planUndo} from '../../source/use-cases/undo.ts';
 import {configMaps, marks, type Told} from '../core/plan/release.ts';
 import {adoptWorld, confirmAdopt, heldBy, owned} from './adopt-world.ts';
 import {worldOf, type RollbackWorld} from './rollback-world.ts';
@@ -26,7 +26,7 @@ export const live = (...names: readonly string[]) => names.map(name => ({
 }));
 
 /** Where the whole of the pending revision is live, or nothing of it: then each way is fit. */
-export const worldFor = (way: UnlockWay): RollbackWorld => worldOf(stuck, {live: way === 'deployed' ? live('web', 'new') : live('web')});
+export const worldFor = (way: UnlockStrategy): RollbackWorld => worldOf(stuck, {live: way === 'deployed' ? live('web', 'new') : live('web')});
 
 const {signal} = new AbortController();
 
@@ -42,17 +42,17 @@ export const valueIn = <T>(result: Result<T>): T => {
 };
 
 /** Confirms a way out of the lock as it is now. */
-export const confirmUnlock = async (session: Session, way: UnlockWay): Promise<Confirmed> => {
-	const plan = valueIn(await drained(rehearseUnlock(session, {
-		namespace: 'shop', name: 'web', way, acknowledge: [],
+export const confirmUnlock = async (session: Session, way: UnlockStrategy): Promise<Confirmed> => {
+	const plan = valueIn(await drainSteps(planUnlock(session, {
+		namespace: 'shop', name: 'web', strategy: way, acknowledge: [],
 	}, signal)));
-	return {run: async running => drained(executeUnlock(running, {plan, way}, signal))};
+	return {run: async running => drainSteps(executeUnlock(running, {plan, strategy: way}, signal))};
 };
 
 /** Confirms to put a backup back. */
 export const confirmUndo = async (session: Session, id: string): Promise<Confirmed> => {
-	const plan = valueIn(await drained(rehearseUndo(session, {id, acknowledge: []}, signal)));
-	return {run: async running => drained(executeUndo(running, {id, plan}, signal))};
+	const plan = valueIn(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
+	return {run: async running => drainSteps(executeUndo(running, {id, plan}, signal))};
 };
 
 /** A deployed release, and two objects that it can adopt, or let go. */

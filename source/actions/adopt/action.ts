@@ -1,15 +1,15 @@
-import {valued, yes} from '../../core/command/flags.ts';
-import {isAddress} from '../../core/plan/adopt/parse-object.ts';
-import type {AdoptChoice, AdoptPlan} from '../../core/plan/adopt/types.ts';
+import {defineValueFlag, defineBooleanFlag} from '../../core/command/flags.ts';
+import {isResourceAddress} from '../../core/plan/adopt/parse-object.ts';
+import type {AdoptOptions, AdoptPlan} from '../../core/plan/adopt/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {counted} from '../../core/text/plural.ts';
-import {readSources, type AdoptSources, type SourceInput} from '../../use-cases/adopt/read-sources.ts';
+import {formatCount} from '../../core/text/plural.ts';
+import {readAdoptSources, type AdoptSources, type AdoptSourceOptions} from '../../use-cases/adopt/read-sources.ts';
 import {executeAdopt} from '../../use-cases/execute-adopt.ts';
-import {inside} from '../../use-cases/progress.ts';
-import {rehearseAdopt} from '../../use-cases/rehearse-adopt.ts';
+import {forwardProgress} from '../../use-cases/progress.ts';
+import {planAdopt} from '../../use-cases/rehearse-adopt.ts';
 import type {Action} from '../action.ts';
 
-type AdoptRequest = AdoptChoice & Pick<SourceInput, 'objects' | 'manifest' | 'log'> & {readonly kind: 'adopt'};
+type AdoptRequest = AdoptOptions & Pick<AdoptSourceOptions, 'objects' | 'manifest' | 'log'> & {readonly kind: 'adopt'};
 
 /** The plan keeps its parsed input, because standard input cannot be read again for the execution. */
 type PlanWithSources = AdoptPlan & {readonly sources: AdoptSources};
@@ -27,10 +27,10 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 		'Each resource is backed up first and is written only if it has not changed since planning. `helm-triage undo` restores the previous values.',
 	],
 	flags: [
-		valued('manifest FILE', 'text', 'select the resources in helm template output; - reads standard input'),
-		valued('log FILE', 'text', 'select the resources that Helm rejected in a log; - reads standard input'),
-		yes('keep', 'also set helm.sh/resource-policy: keep; with --manifest, only on PVCs, namespaces and CRDs'),
-		yes('let-go', 'remove the ownership metadata instead'),
+		defineValueFlag('manifest FILE', 'text', 'select the resources in helm template output; - reads standard input'),
+		defineValueFlag('log FILE', 'text', 'select the resources that Helm rejected in a log; - reads standard input'),
+		defineBooleanFlag('keep', 'also set helm.sh/resource-policy: keep; with --manifest, only on PVCs, namespaces and CRDs'),
+		defineBooleanFlag('let-go', 'remove the ownership metadata instead'),
 	],
 	maxPositionals: Infinity,
 	key: {
@@ -46,7 +46,7 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 	},
 	parse({positionals: objects, flags}): Result<AdoptRequest> {
 		const [manifest, log] = [flags.text('manifest'), flags.text('log')];
-		const invalid = objects.find(object => !isAddress(object));
+		const invalid = objects.find(object => !isResourceAddress(object));
 		if (invalid !== undefined) {
 			return fail('usage', `"${invalid}" is not a valid resource reference.`, 'Use Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.');
 		}
@@ -57,20 +57,20 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 
 		return manifest === '-' && log === '-'
 			? fail('usage', '--manifest and --log cannot both read standard input.', 'Pass one of them as a file.')
-			: ok({kind: 'adopt', objects, manifest, log, direction: flags.yes('let-go') ? 'let-go' : 'adopt', keep: flags.yes('keep')});
+			: ok({kind: 'adopt', objects, manifest, log, direction: flags.isSet('let-go') ? 'let-go' : 'adopt', keep: flags.isSet('keep')});
 	},
 	async * plan(session, input, signal) {
-		const sources = yield * inside(readSources(session, {...input, release: input.name, namespace: input.namespace ?? session.place.namespace}, signal));
+		const sources = yield * forwardProgress(readAdoptSources(session, {...input, release: input.name, namespace: input.namespace ?? session.location.namespace}, signal));
 		if (!sources.ok) {
 			return sources;
 		}
 
-		const plan = yield * inside(rehearseAdopt(session, {...input, sources: sources.value}, signal));
+		const plan = yield * forwardProgress(planAdopt(session, {...input, sources: sources.value}, signal));
 		return plan.ok ? ok({...plan.value, sources: sources.value}) : plan;
 	},
 	execute: (session, input, signal) => executeAdopt(session, {...input, sources: input.plan.sources}, signal),
 	describe({objects, direction}, {name}) {
-		const subject = objects.length === 1 ? objects[0]! : counted(objects.length, 'resource');
+		const subject = objects.length === 1 ? objects[0]! : formatCount(objects.length, 'resource');
 		return direction === 'adopt'
 			? {label: 'adopt', running: `Adopting ${subject} into ${name}`, notStarted: `Nothing was adopted into ${name}`, failed: `Adoption into ${name} did not complete as planned`, done: `Adopted ${subject} into ${name}`}
 			: {label: 'remove ownership', running: `Removing Helm ownership from ${subject}`, notStarted: 'Helm ownership was not removed', failed: 'Ownership removal did not complete as planned', done: `Removed Helm ownership from ${subject}`};

@@ -1,28 +1,28 @@
 import {fixCodes, type FixCode} from '../../core/command/fix-codes.ts';
-import {choice, valued, yes, type Flag, type FlagValues} from '../../core/command/flags.ts';
-import type {RepairChoice} from '../../core/plan/repair/types.ts';
+import {defineChoiceFlag, defineValueFlag, defineBooleanFlag, type Flag, type FlagValues} from '../../core/command/flags.ts';
+import type {RepairOptions} from '../../core/plan/repair/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {executeRepair} from '../../use-cases/execute-repair.ts';
-import {rehearseRepair} from '../../use-cases/rehearse-repair.ts';
+import {planRepair} from '../../use-cases/rehearse-repair.ts';
 import type {Action} from '../action.ts';
 
-type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairChoice};
+type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairOptions};
 
-const labels: Readonly<Record<FixCode, string>> = {
+const repairLabels: Readonly<Record<FixCode, string>> = {
 	labels: 'sync labels', deployed: 'keep one deployed', apis: 'map API versions', keep: 'keep resources', aside: 'remove record', 'hook-jobs': 'delete hook Jobs', finalizer: 'finalizer', prune: 'prune',
 };
 
-const choiceFlags: readonly Flag[] = [
-	{...choice('fix', fixCodes, 'what to repair'), value: 'CODE'},
-	valued('record REVISION', 'text', 'revision or name of the release record to remove, keep deployed or correct'),
-	choice('believe', ['body', 'label'], 'which part of the record to trust, for --fix labels'),
-	valued('object ADDRESS', 'list', 'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; repeatable'),
-	valued('finalizer NAME', 'text', 'finalizer to remove, for --fix finalizer'),
-	yes('in-place', 'edit the existing record instead of creating a revision, for --fix apis'),
-	valued('keep N', 'text', 'number of revisions to keep, for --fix prune'),
+const repairFlags: readonly Flag[] = [
+	{...defineChoiceFlag('fix', fixCodes, 'what to repair'), value: 'CODE'},
+	defineValueFlag('record REVISION', 'text', 'revision or name of the release record to remove, keep deployed or correct'),
+	defineChoiceFlag('believe', ['body', 'label'], 'which part of the record to trust, for --fix labels'),
+	defineValueFlag('object ADDRESS', 'list', 'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; repeatable'),
+	defineValueFlag('finalizer NAME', 'text', 'finalizer to remove, for --fix finalizer'),
+	defineBooleanFlag('in-place', 'edit the existing record instead of creating a revision, for --fix apis'),
+	defineValueFlag('keep N', 'text', 'number of revisions to keep, for --fix prune'),
 ];
 
-const meant: Readonly<Record<FixCode, readonly string[]>> = {
+const flagsByFix: Readonly<Record<FixCode, readonly string[]>> = {
 	labels: ['record', 'believe'],
 	deployed: ['record'],
 	apis: ['in-place', 'record'],
@@ -33,9 +33,9 @@ const meant: Readonly<Record<FixCode, readonly string[]>> = {
 	prune: ['keep'],
 };
 
-const given = ['record', 'believe', 'object', 'finalizer', 'in-place', 'keep'] as const;
+const fixSpecificFlags = ['record', 'believe', 'object', 'finalizer', 'in-place', 'keep'] as const;
 
-const limitOf = (text: string | null): Result<number | null> => {
+const parseKeepLimit = (text: string | null): Result<number | null> => {
 	if (text === null) {
 		return ok(null);
 	}
@@ -45,22 +45,22 @@ const limitOf = (text: string | null): Result<number | null> => {
 };
 
 /** Returns null without `--fix`, and a `usage` error if a flag is missing or does not apply to the selected repair. */
-const readChoice = (flags: FlagValues): Result<RepairChoice | null> => {
+const parseRepairChoice = (flags: FlagValues): Result<RepairOptions | null> => {
 	const fix = fixCodes.find(code => code === flags.text('fix')) ?? null;
-	const stray = given.find(name => flags.given(name) && (fix === null || !meant[fix].includes(name)));
-	if (stray !== undefined) {
-		return fail('usage', fix === null ? `--${stray} requires --fix.` : `--${stray} does not apply to --fix ${fix}.`, 'See `helm-triage repair --help` for the flags of each repair.');
+	const unexpectedFlag = fixSpecificFlags.find(name => flags.given(name) && (fix === null || !flagsByFix[fix].includes(name)));
+	if (unexpectedFlag !== undefined) {
+		return fail('usage', fix === null ? `--${unexpectedFlag} requires --fix.` : `--${unexpectedFlag} does not apply to --fix ${fix}.`, 'See `helm-triage repair --help` for the flags of each repair.');
 	}
 
 	if (fix === null) {
 		return ok(null);
 	}
 
-	if (fix === 'apis' && flags.given('record') && !flags.yes('in-place')) {
+	if (fix === 'apis' && flags.given('record') && !flags.isSet('in-place')) {
 		return fail('usage', '--record requires --in-place, because a new revision is always based on the deployed one.', 'Add --in-place or remove --record.');
 	}
 
-	const limit = limitOf(flags.text('keep'));
+	const limit = parseKeepLimit(flags.text('keep'));
 	if (!limit.ok) {
 		return limit;
 	}
@@ -71,7 +71,7 @@ const readChoice = (flags: FlagValues): Result<RepairChoice | null> => {
 			fix,
 			record: flags.text('record'),
 			believe: (['body', 'label'] as const).find(side => side === flags.text('believe')) ?? null,
-			inPlace: flags.yes('in-place'),
+			inPlace: flags.isSet('in-place'),
 			limit: limit.value,
 			objects: flags.list('object'),
 			finalizer: flags.text('finalizer'),
@@ -89,16 +89,16 @@ export const repair: Action<RepairRequest> = {
 		'`--fix hook-jobs` saves the logs of finished hook Jobs and deletes the Jobs. `--fix finalizer --object ADDRESS --finalizer NAME` removes a finalizer from a terminating resource if there is evidence that its controller is gone.',
 		'Repairs are blocked while the Helm client that locked the release may still be running. Pass --client-dead REASON to confirm that it has stopped.',
 	],
-	flags: choiceFlags,
+	flags: repairFlags,
 	key: {key: 'X', label: 'list repairs for the release records', hint: 'repair', opens: {kind: 'screen', screen: 'repairs'}},
 	parse({flags}): Result<RepairRequest | null> {
-		const parsed = readChoice(flags);
+		const parsed = parseRepairChoice(flags);
 		return parsed.ok ? ok(parsed.value === null ? null : {kind: 'repair', choice: parsed.value}) : parsed;
 	},
-	plan: rehearseRepair,
+	plan: planRepair,
 	execute: executeRepair,
 	describe: ({choice: {fix}}, {name}) => ({
-		label: `repair: ${labels[fix]}`,
+		label: `repair: ${repairLabels[fix]}`,
 		running: `Repairing the records of ${name}`,
 		notStarted: `The records of ${name} were not changed`,
 		failed: `The records of ${name} were not repaired as planned`,

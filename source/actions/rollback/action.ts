@@ -1,11 +1,11 @@
-import {parseRevision, valued} from '../../core/command/flags.ts';
+import {parseRevision, defineValueFlag} from '../../core/command/flags.ts';
 import type {RollbackPlan} from '../../core/plan/types.ts';
 import type {PolicyFlags} from '../../core/policy/policy.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {executeRollback} from '../../use-cases/execute-rollback.ts';
-import {rehearseRollback} from '../../use-cases/rehearse-rollback.ts';
+import {planRollback} from '../../use-cases/rehearse-rollback.ts';
 import type {Action} from '../action.ts';
-import {policyFlagsFor, readPolicyFor} from '../policy-flags.ts';
+import {getPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 
 export type RollbackRequest = {
 	readonly kind: 'rollback';
@@ -29,13 +29,13 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		'To roll back several releases in dependency order, use `group rollback`.',
 		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
-	flags: [valued('revision N', 'text', 'the revision to roll back to'), ...policyFlagsFor('rollback')],
+	flags: [defineValueFlag('revision N', 'text', 'the revision to roll back to'), ...getPolicyFlags('rollback')],
 	target: 'revision',
 	maxPositionals: 1,
 	key: {key: 'R', label: 'plan a rollback', hint: 'roll back', opens: {kind: 'plan', request: {kind: 'rollback', to: null}}},
 	group: {
 		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
-		flags: policyFlagsFor('rollback'),
+		flags: getPolicyFlags('rollback'),
 		forMember: (request, {to}) => ({...request, to}),
 		execute: executeRollback,
 	},
@@ -49,10 +49,10 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 			return fail('usage', `Two different revisions were given: ${revision} and ${to.value}.`, 'Specify the revision only once.');
 		}
 
-		const policy = readPolicyFor('rollback', flags);
+		const policy = parsePolicyFlags('rollback', flags);
 		return policy.ok ? ok({kind: 'rollback', to: to.value, flags: policy.value}) : policy;
 	},
-	plan: (session, {force = false, flags, ...input}, signal) => rehearseRollback(session, {...input, flags: {...flags, ...force && {forceConflicts: true}}}, signal),
+	plan: (session, {force = false, flags, ...input}, signal) => planRollback(session, {...input, flags: {...flags, ...force && {forceConflicts: true}}}, signal),
 	execute: executeRollback,
 	describe({force = false, ...request}, {name, to}) {
 		const revision = to ?? request.to;

@@ -1,6 +1,6 @@
 import type {UndoPlan} from '../../core/plan/undo/undo-plan.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import {executeUndo, rehearseUndo} from '../../use-cases/undo.ts';
+import {executeUndo, planUndo} from '../../use-cases/undo.ts';
 import type {Action} from '../action.ts';
 
 type UndoRequest = {readonly kind: 'undo'; readonly backup: string};
@@ -19,7 +19,7 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 	maxPositionals: 1,
 	key: {key: 'Z', label: 'restore release records from a backup', hint: 'undo', opens: {kind: 'screen', screen: 'backups'}},
 	parse: ({positionals: [backup]}): Result<UndoRequest | null> => ok(backup === undefined ? null : {kind: 'undo', backup}),
-	plan: (session, {backup, acknowledge}, signal) => rehearseUndo(session, {id: backup, acknowledge}, signal),
+	plan: (session, {backup, acknowledge}, signal) => planUndo(session, {id: backup, acknowledge}, signal),
 	execute: (session, {backup, plan}, signal) => executeUndo(session, {id: backup, plan}, signal),
 	describe: (_, {name}) => ({
 		label: 'restore',

@@ -1,11 +1,11 @@
-import {yes, type Flag} from '../../core/command/flags.ts';
-import {isBringBack, type BringBackPlan, type UninstallPlan} from '../../core/plan/uninstall/types.ts';
+import {defineBooleanFlag, type Flag} from '../../core/command/flags.ts';
+import {isCancelUninstallPlan, type CancelUninstallPlan, type UninstallPlan} from '../../core/plan/uninstall/types.ts';
 import type {PolicyFlags} from '../../core/policy/policy.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {executeBringBack, executeUninstall} from '../../use-cases/execute-uninstall.ts';
-import {rehearseBringBack, rehearseUninstall} from '../../use-cases/rehearse-uninstall.ts';
+import {executeCancelUninstall, executeUninstall} from '../../use-cases/execute-uninstall.ts';
+import {planCancelUninstall, planUninstall} from '../../use-cases/rehearse-uninstall.ts';
 import type {Action} from '../action.ts';
-import {policyFlagsFor, readPolicyFor} from '../policy-flags.ts';
+import {getPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 
 type UninstallRequest = {
 	readonly kind: 'uninstall';
@@ -14,15 +14,15 @@ type UninstallRequest = {
 	readonly bringBack: boolean;
 	readonly flags: PolicyFlags;
 	/** The releases that are uninstalled in the same group. */
-	readonly alongside?: readonly string[];
+	readonly groupMembers?: readonly string[];
 };
 
-const helmFlags: readonly Flag[] = [
-	yes('keep-history', 'keep the release history, so the release can be rolled back and its name stays in use'),
-	...policyFlagsFor('uninstall'),
+const helmUninstallFlags: readonly Flag[] = [
+	defineBooleanFlag('keep-history', 'keep the release history, so the release can be rolled back and its name stays in use'),
+	...getPolicyFlags('uninstall'),
 ];
 
-export const uninstall: Action<UninstallRequest, UninstallPlan | BringBackPlan> = {
+export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstallPlan> = {
 	name: 'uninstall',
 	summary: 'Uninstall a release, or revert an unfinished uninstall',
 	usage: ['uninstall NAME', 'uninstall NAMESPACE/NAME --keep-history', 'uninstall NAME --bring-back'],
@@ -35,29 +35,29 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | BringBackPlan> 
 		'Without --keep-history, the records are backed up and deleted. `undo` restores the records but not the resources. A rollback to the latest revision then recreates the resources, but not PVC data.',
 		'To uninstall several releases, dependents first, use `group uninstall`.',
 	],
-	flags: [yes('bring-back', 'revert an unfinished uninstall if all resources still exist'), ...helmFlags],
+	flags: [defineBooleanFlag('bring-back', 'revert an unfinished uninstall if all resources still exist'), ...helmUninstallFlags],
 	key: {key: 'D', label: 'plan an uninstall', hint: 'uninstall', opens: {kind: 'plan', request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}}},
 	group: {
 		verb: {base: 'uninstall', progressive: 'uninstalling', past: 'uninstalled'},
 		removesRelease: true,
-		flags: helmFlags,
-		forMember: (request, {alongside}) => ({...request, alongside}),
+		flags: helmUninstallFlags,
+		forMember: (request, {groupMembers: alongside}) => ({...request, groupMembers: alongside}),
 		execute: executeUninstall,
 	},
 	parse({flags}): Result<UninstallRequest> {
-		const policy = readPolicyFor('uninstall', flags);
+		const policy = parsePolicyFlags('uninstall', flags);
 		if (!policy.ok) {
 			return policy;
 		}
 
-		const bringBack = flags.yes('bring-back');
-		const keepHistory = flags.yes('keep-history');
+		const bringBack = flags.isSet('bring-back');
+		const keepHistory = flags.isSet('keep-history');
 		return bringBack && (keepHistory || Object.keys(policy.value).length > 0)
 			? fail('usage', '--bring-back does not run Helm, so it cannot be combined with Helm flags.', 'Pass --bring-back alone, or omit it to uninstall.')
 			: ok({kind: 'uninstall', keepHistory, bringBack, flags: policy.value});
 	},
-	plan: (session, input, signal) => (input.bringBack ? rehearseBringBack : rehearseUninstall)(session, input, signal),
-	execute: (session, {plan}, signal) => isBringBack(plan) ? executeBringBack(session, {plan}, signal) : executeUninstall(session, {plan}, signal),
+	plan: (session, input, signal) => (input.bringBack ? planCancelUninstall : planUninstall)(session, input, signal),
+	execute: (session, {plan}, signal) => isCancelUninstallPlan(plan) ? executeCancelUninstall(session, {plan}, signal) : executeUninstall(session, {plan}, signal),
 	describe: ({bringBack, keepHistory}, {name}) => bringBack
 		? {
 			label: 'revert uninstall',
@@ -75,7 +75,7 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | BringBackPlan> 
 		},
 	describePlan(plan) {
 		const revision = plan.from === null ? 'revision' : `revision ${plan.from}`;
-		return isBringBack(plan)
+		return isCancelUninstallPlan(plan)
 			? {title: `Revert the uninstall of ${revision}`, confirm: 'update the records'}
 			: {
 				title: `Uninstall at ${revision}`,

@@ -1,16 +1,16 @@
-import {choice} from '../../core/command/flags.ts';
-import type {UnlockWay} from '../../core/command/unlock-way.ts';
+import {defineChoiceFlag} from '../../core/command/flags.ts';
+import type {UnlockStrategy} from '../../core/command/unlock-way.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import {executeUnlock} from '../../use-cases/execute-unlock.ts';
-import {rehearseUnlock} from '../../use-cases/rehearse-unlock.ts';
+import {planUnlock} from '../../use-cases/rehearse-unlock.ts';
 import type {Action} from '../action.ts';
 import type {RollbackRequest} from '../rollback/action.ts';
 
-type UnlockRequest = {readonly kind: 'unlock'; readonly way: UnlockWay};
+type UnlockRequest = {readonly kind: 'unlock'; readonly strategy: UnlockStrategy};
 
 export const unlockStrategies = ['rollback', 'failed', 'deployed', 'aside'] as const;
 
-const labels: Readonly<Record<UnlockWay, string>> = {failed: 'mark failed', deployed: 'mark deployed', aside: 'remove record'};
+const unlockStrategyLabels: Readonly<Record<UnlockStrategy, string>> = {failed: 'mark failed', deployed: 'mark deployed', aside: 'remove record'};
 
 export const unlock: Action<UnlockRequest> = {
 	name: 'unlock',
@@ -23,20 +23,20 @@ export const unlock: Action<UnlockRequest> = {
 		'Every strategy is blocked while the Helm client that locked the release may still be running. Pass --client-dead REASON to confirm that it has stopped.',
 		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
-	flags: [{...choice('to', unlockStrategies, 'unlock strategy: rollback, failed, deployed or aside'), value: 'STRATEGY'}],
+	flags: [{...defineChoiceFlag('to', unlockStrategies, 'unlock strategy: rollback, failed, deployed or aside'), value: 'STRATEGY'}],
 	key: {key: 'U', label: 'plan an unlock without running Helm', hint: 'unlock', opens: {kind: 'suggestion', unavailable: 'unlocking without Helm is not recommended for this release'}},
 	parse({flags}): Result<UnlockRequest | RollbackRequest | null> {
-		const way = unlockStrategies.find(strategy => strategy === flags.text('to'));
-		return way === undefined ? ok(null) : ok(way === 'rollback' ? {kind: 'rollback', to: null} : {kind: 'unlock', way});
+		const strategy = unlockStrategies.find(strategy => strategy === flags.text('to'));
+		return strategy === undefined ? ok(null) : ok(strategy === 'rollback' ? {kind: 'rollback', to: null} : {kind: 'unlock', strategy});
 	},
-	plan: rehearseUnlock,
+	plan: planUnlock,
 	execute: executeUnlock,
-	describe: ({way}, {name}) => ({
-		label: labels[way],
-		running: `Unlocking ${name}: ${labels[way]}`,
+	describe: ({strategy}, {name}) => ({
+		label: unlockStrategyLabels[strategy],
+		running: `Unlocking ${name}: ${unlockStrategyLabels[strategy]}`,
 		notStarted: `The unlock of ${name} was not started`,
 		failed: `The unlock of ${name} did not complete as planned`,
-		done: `Unlocked ${name}: ${labels[way]}`,
+		done: `Unlocked ${name}: ${unlockStrategyLabels[strategy]}`,
 	}),
 	describePlan: ({from}) => ({title: `Unlock revision${from === null ? '' : ` ${from}`}`, confirm: 'update the records'}),
 };

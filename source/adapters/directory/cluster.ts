@@ -1,57 +1,57 @@
-import {groupOf, type ObjectName} from '../../core/manifest/address.ts';
+import {getApiGroup, type ObjectName} from '../../core/manifest/address.ts';
 import {isApiObject} from '../../core/object/api-value.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
-import {fieldSelector, labelSelector} from '../../core/object/selectors.ts';
-import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
+import {parseLiveObjectMetadata} from '../../core/object/live-object.ts';
+import {parseFieldSelector, parseLabelSelector} from '../../core/object/selectors.ts';
+import {fail, ok, type AppError, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
+import type {Cluster, ResourceLookup} from '../../ports/cluster.ts';
 import type {FolderIndex} from './folder-index.ts';
-import {bestCopy, contentOf, heldObjects, ofKind, type HeldObject} from './held-objects.ts';
+import {selectBestCopy, readDumpedResource, listDumpedResources, filterDumpedResources, type DumpedResource} from './held-objects.ts';
 
-const holdsNone = (label: string, kind: string, namespace: string | null): Problem => fail(
+const createKindNotDumpedError = (label: string, kind: string, namespace: string | null): AppError => fail(
 	'not-found',
 	`${label} contains no ${kind} resources${namespace === null ? '' : ` in namespace ${namespace}`}, so their state is unknown.`,
 	`Add them to the dump: kubectl get ${kind.toLowerCase()}${namespace === null ? '' : ` -n ${namespace}`} -o yaml.`,
 ).problem;
 
-type ByName = ReadonlyMap<string | null, readonly HeldObject[]>;
+type ResourcesByName = ReadonlyMap<string | null, readonly DumpedResource[]>;
 
 /**
  * Returns a lookup of the resources that share a target's kind and namespace. Results are cached because a manifest may
  * list hundreds of resources.
  */
-const finder = (held: readonly HeldObject[]): ((target: ObjectName) => ByName) => {
-	const found = new Map<string, ByName>();
+const createResourceLookup = (resources: readonly DumpedResource[]): ((target: ObjectName) => ResourcesByName) => {
+	const found = new Map<string, ResourcesByName>();
 	return target => {
-		const key = `${groupOf(target.apiVersion)} ${target.kind} ${target.namespace ?? ''}`;
-		const alike = found.get(key) ?? Map.groupBy(ofKind(held, target, target.namespace), ({name}) => name.name);
-		found.set(key, alike);
-		return alike;
+		const key = `${getApiGroup(target.apiVersion)} ${target.kind} ${target.namespace ?? ''}`;
+		const candidates = found.get(key) ?? Map.groupBy(filterDumpedResources(resources, target, target.namespace), ({name}) => name.name);
+		found.set(key, candidates);
+		return candidates;
 	};
 };
 
 /** Lookups between yields to the event loop. Thousands of lookups in cached files would otherwise block it. */
-const batchSize = 64;
+const lookupBatchSize = 64;
 
-const inBatches = async <In, Out>(items: readonly In[], answer: (item: In) => Promise<Out>): Promise<readonly Out[]> => {
-	const answers: Out[] = [];
-	for (let from = 0; from < items.length; from += batchSize) {
-		answers.push(...await Promise.all(items.slice(from, from + batchSize).map(async item => answer(item))));
+const mapInBatches = async <In, Out>(items: readonly In[], answer: (item: In) => Promise<Out>): Promise<readonly Out[]> => {
+	const results: Out[] = [];
+	for (let from = 0; from < items.length; from += lookupBatchSize) {
+		results.push(...await Promise.all(items.slice(from, from + lookupBatchSize).map(async item => answer(item))));
 		await new Promise(resolve => {
 			setImmediate(resolve);
 		});
 	}
 
-	return answers;
+	return results;
 };
 
-const find = async (index: FolderIndex, alike: ByName, target: ObjectName, signal: AbortSignal): Promise<Result<LiveAnswer>> => {
-	const best = bestCopy(alike.get(target.name) ?? [], target);
+const findDumpedResource = async (index: FolderIndex, candidates: ResourcesByName, target: ObjectName, signal: AbortSignal): Promise<Result<ResourceLookup>> => {
+	const best = selectBestCopy(candidates.get(target.name) ?? [], target);
 	if (best === null) {
-		return ok({found: alike.size === 0 ? 'unseen' : 'absent'});
+		return ok({found: candidates.size === 0 ? 'unseen' : 'absent'});
 	}
 
-	const content = await contentOf(index, best, target, signal);
+	const content = await readDumpedResource(index, best, target, signal);
 	return content.ok ? ok(content.value === null ? {found: 'unseen'} : {found: 'here', value: content.value}) : content;
 };
 
@@ -62,16 +62,16 @@ const find = async (index: FolderIndex, alike: ByName, target: ObjectName, signa
  */
 export const createDirectoryCluster = (index: FolderIndex, namespace: string): Cluster => {
 	const {label} = index;
-	const placed = (target: ObjectName): ObjectName => ({...target, namespace: target.namespace ?? namespace});
+	const withDefaultNamespace = (target: ObjectName): ObjectName => ({...target, namespace: target.namespace ?? namespace});
 
 	const read: Cluster['read'] = async (targets, signal) => {
-		const held = await heldObjects(index, signal);
-		if (!held.ok) {
-			return targets.map(() => held);
+		const resources = await listDumpedResources(index, signal);
+		if (!resources.ok) {
+			return targets.map(() => resources);
 		}
 
-		const alikeOf = finder(held.value);
-		return inBatches(targets, async target => find(index, alikeOf(placed(target)), placed(target), signal));
+		const findCandidates = createResourceLookup(resources.value);
+		return mapInBatches(targets, async target => findDumpedResource(index, findCandidates(withDefaultNamespace(target)), withDefaultNamespace(target), signal));
 	};
 
 	return {
@@ -84,7 +84,7 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 				uid: null,
 			}),
 		discover: async () => fail('not-found', `${label} contains no API discovery data.`, 'Run without --from to query the cluster.'),
-		async look(target, signal) {
+		async getMetadata(target, signal) {
 			const [answer] = await read([target], signal);
 			if (!answer!.ok) {
 				return answer!;
@@ -92,7 +92,7 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 
 			switch (answer!.value.found) {
 				case 'here': {
-					return ok(liveObjectOf(answer!.value.value));
+					return ok(parseLiveObjectMetadata(answer!.value.value));
 				}
 
 				case 'absent': {
@@ -100,31 +100,31 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 				}
 
 				case 'unseen': {
-					return {ok: false, problem: holdsNone(label, target.kind, placed(target).namespace)};
+					return {ok: false, problem: createKindNotDumpedError(label, target.kind, withDefaultNamespace(target).namespace)};
 				}
 			}
 		},
 		read,
 		async list(query, signal) {
-			const labels = labelSelector(query.labelSelector);
-			const fields = fieldSelector(query.fieldSelector);
+			const labels = parseLabelSelector(query.labelSelector);
+			const fields = parseFieldSelector(query.fieldSelector);
 			if (labels === null || fields === null) {
 				return fail('server-error', `${labels === null ? query.labelSelector : query.fieldSelector} is not a valid selector.`);
 			}
 
-			const held = await heldObjects(index, signal);
-			if (!held.ok) {
-				return held;
+			const resources = await listDumpedResources(index, signal);
+			if (!resources.ok) {
+				return resources;
 			}
 
-			const alike = ofKind(held.value, query, query.namespace);
-			if (alike.length === 0) {
-				return {ok: false, problem: holdsNone(label, query.kind, query.namespace)};
+			const candidates = filterDumpedResources(resources.value, query, query.namespace);
+			if (candidates.length === 0) {
+				return {ok: false, problem: createKindNotDumpedError(label, query.kind, query.namespace)};
 			}
 
 			const found: JsonValue[] = [];
-			const groups = Map.groupBy(alike, ({name}) => `${name.namespace ?? ''}/${name.name}`).values().toArray();
-			for (const content of await inBatches(groups, async copies => contentOf(index, bestCopy(copies, {...query, name: ''})!, query, signal))) {
+			const groups = Map.groupBy(candidates, ({name}) => `${name.namespace ?? ''}/${name.name}`).values().toArray();
+			for (const content of await mapInBatches(groups, async copies => readDumpedResource(index, selectBestCopy(copies, {...query, name: ''})!, query, signal))) {
 				if (!content.ok) {
 					return content;
 				}
@@ -138,7 +138,7 @@ export const createDirectoryCluster = (index: FolderIndex, namespace: string): C
 		},
 		dryRunApply: async () => fail('usage', `${label} was read from files, so a server-side dry run is not possible.`, 'Run without --from to query the cluster.'),
 		log: async () => fail('not-found', `${label} contains no logs.`),
-		may: async () => fail('not-found', `RBAC permissions cannot be checked from ${label}.`, 'Run without --from to query the cluster.'),
+		checkAccess: async () => fail('not-found', `RBAC permissions cannot be checked from ${label}.`, 'Run without --from to query the cluster.'),
 		whoAmI: async () => fail('not-found', `${label} contains no user identity.`),
 	};
 };

@@ -2,11 +2,11 @@ import {existsSync} from 'node:fs';
 import path from 'node:path';
 
 /** Candidate locations relative to the bundle's entry point, its chunks and the source tree. */
-const places = ['demo', '../demo', '../../../fixtures/scenarios/demo'];
+const demoFolderCandidates = ['demo', '../demo', '../../../fixtures/scenarios/demo'];
 
 /** Throws if the demo is missing, which indicates a broken build. */
-export const demoFolder = (): string => {
-	const found = places.map(place => path.join(import.meta.dirname, place)).find(folder => existsSync(path.join(folder, 'scenario.json')));
+export const findDemoFolder = (): string => {
+	const found = demoFolderCandidates.map(candidate => path.join(import.meta.dirname, candidate)).find(folder => existsSync(path.join(folder, 'scenario.json')));
 	if (found === undefined) {
 		throw new Error('The demo data is missing from this installation. Reinstall helm-triage.');
 	}

@@ -1,8 +1,8 @@
-import type {LedgerStore} from '../../ports/ledger-store.ts';
+import type {ReleaseStore} from '../../ports/ledger-store.ts';
 
 /** Wraps a store so that it lists only the records of one storage driver. */
-export const filterDriver = (store: LedgerStore, driver: 'secret' | 'configmap'): LedgerStore => {
-	const keep = <T extends {readonly objects: ReadonlyArray<{readonly driver: string}>}>(listing: T): T => ({...listing, objects: listing.objects.filter(object => object.driver === driver)});
+export const filterDriver = (store: ReleaseStore, driver: 'secret' | 'configmap'): ReleaseStore => {
+	const filterListing = <T extends {readonly objects: ReadonlyArray<{readonly driver: string}>}>(listing: T): T => ({...listing, objects: listing.objects.filter(object => object.driver === driver)});
 	return {
 		...store,
 		async * list(scope, signal) {
@@ -10,10 +10,10 @@ export const filterDriver = (store: LedgerStore, driver: 'secret' | 'configmap')
 			for (;;) {
 				const step = await steps.next();
 				if (step.done === true) {
-					return step.value.ok ? {ok: true, value: keep(step.value.value)} : step.value;
+					return step.value.ok ? {ok: true, value: filterListing(step.value.value)} : step.value;
 				}
 
-				yield step.value.kind === 'partial' ? {kind: 'partial', value: keep(step.value.value)} : step.value;
+				yield step.value.kind === 'partial' ? {kind: 'partial', value: filterListing(step.value.value)} : step.value;
 			}
 		},
 	};

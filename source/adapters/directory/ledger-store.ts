@@ -1,20 +1,20 @@
 import {stat} from 'node:fs/promises';
-import {isInScope} from '../../core/ledger/belongs-to.ts';
-import {compareVersions} from '../../core/object/compare-versions.ts';
-import {stateKey, type StoredObject, type StoredRecord} from '../../core/object/stored-object.ts';
-import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
+import {isRecordInScope} from '../../core/ledger/belongs-to.ts';
+import {compareResourceVersions} from '../../core/object/compare-versions.ts';
+import {getRecordCacheKey, type StoredObject, type StoredRecord} from '../../core/object/stored-object.ts';
+import {fail, ok, type AppError, type Result} from '../../core/problem/problem.ts';
 import {describeSkippedFiles, saveRecordsHint} from '../../core/record/parse-input.ts';
-import type {LedgerListing, LedgerScope, LedgerStore} from '../../ports/ledger-store.ts';
-import type {Step, Steps} from '../../ports/step.ts';
+import type {ReleaseRecordListing, ReleaseRecordFilter, ReleaseStore} from '../../ports/ledger-store.ts';
+import type {TaskUpdate, AsyncTask} from '../../ports/step.ts';
 import type {FolderIndex, IndexedFile} from './folder-index.ts';
-import {newestOf} from './newest-time.ts';
-import {sumOf} from './sum-of.ts';
-import {describeFile, type FoundFile} from './walk.ts';
+import {findLatestTime} from './newest-time.ts';
+import {sumNumbers} from './sum-of.ts';
+import {describeFile, type DumpFile} from './walk.ts';
 
 /** Without a limit, a folder of templates that are not valid YAML would flood the output. */
-const namedProblems = 20;
+const maxListedReadErrors = 20;
 
-const sameObject = ({kind, namespace, name, uid}: StoredObject): string => JSON.stringify([kind, namespace, name, uid]);
+const getRecordIdentity = ({kind, namespace, name, uid}: StoredObject): string => JSON.stringify([kind, namespace, name, uid]);
 
 /**
  * Keeps the latest version of each record. Overlapping dumps or snapshots contain duplicates that never coexisted in
@@ -22,28 +22,28 @@ const sameObject = ({kind, namespace, name, uid}: StoredObject): string => JSON.
  * Duplicates are matched by uid and ordered by resourceVersion. If either is missing or not comparable, all copies are
  * kept for the user to resolve.
  */
-const onceEach = (objects: readonly StoredObject[]): readonly StoredObject[] => {
+const deduplicateRecords = (objects: readonly StoredObject[]): readonly StoredObject[] => {
 	const newest = new Map<string, StoredObject>();
 	const isOlder = (object: StoredObject, other: StoredObject | undefined): boolean => other !== undefined
 		&& other !== object
-		&& (compareVersions(object.resourceVersion, other.resourceVersion) ?? 1) <= 0;
+		&& (compareResourceVersions(object.resourceVersion, other.resourceVersion) ?? 1) <= 0;
 	for (const object of objects) {
-		const key = sameObject(object);
+		const key = getRecordIdentity(object);
 		if (object.uid !== null && !isOlder(object, newest.get(key))) {
 			newest.set(key, object);
 		}
 	}
 
-	return objects.filter(object => !isOlder(object, newest.get(sameObject(object))));
+	return objects.filter(object => !isOlder(object, newest.get(getRecordIdentity(object))));
 };
 
-const interrupted = (label: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${label} was interrupted.`);
+const failReadInterrupted = (label: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${label} was interrupted.`);
 
-const shorten = (problems: readonly Problem[]): readonly Problem[] => problems.length <= namedProblems
-	? problems
+const truncateReadErrors = (errors: readonly AppError[]): readonly AppError[] => errors.length <= maxListedReadErrors
+	? errors
 	: [
-		...problems.slice(0, namedProblems),
-		fail('input-unreadable', `${problems.length - namedProblems} more files or parts of files could not be read.`).problem,
+		...errors.slice(0, maxListedReadErrors),
+		fail('input-unreadable', `${errors.length - maxListedReadErrors} more files or parts of files could not be read.`).problem,
 	];
 
 /**
@@ -51,87 +51,87 @@ const shorten = (problems: readonly Problem[]): readonly Problem[] => problems.l
  * Listing retains only metadata, and bodies are parsed on demand. The latest server timestamp in any resource is a
  * lower bound for the current time. Duplicate records are merged if their resourceVersions can be compared.
  */
-export const createDirectoryLedgerStore = (index: FolderIndex, serverTime: number | null = null): LedgerStore => {
+export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: number | null = null): ReleaseStore => {
 	const {label} = index;
-	const homes = new Map<string, FoundFile>();
+	const filesByOrigin = new Map<string, DumpFile>();
 
-	async function * list(scope: LedgerScope, signal: AbortSignal): Steps<LedgerListing> {
-		const found: IndexedFile[] = [];
-		const problems: Problem[] = [];
+	async function * list(scope: ReleaseRecordFilter, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
+		const indexedFiles: IndexedFile[] = [];
+		const errors: AppError[] = [];
 		for await (const batch of index.walk(signal)) {
-			problems.push(...batch.flatMap(each => 'code' in each ? [each] : each.problems));
-			const files = batch.filter((each): each is IndexedFile => !('code' in each));
-			found.push(...files);
+			errors.push(...batch.flatMap(entry => 'code' in entry ? [entry] : entry.problems));
+			const files = batch.filter((entry): entry is IndexedFile => !('code' in entry));
+			indexedFiles.push(...files);
 			for (const {file, objects} of files) {
 				for (const {origin} of objects) {
-					homes.set(origin ?? '', file);
+					filesByOrigin.set(origin ?? '', file);
 				}
 			}
 
 			yield {
 				kind: 'progress',
 				what: `reading files in ${label}`,
-				done: found.length,
+				done: indexedFiles.length,
 				total: null,
-			} satisfies Step<LedgerListing>;
+			} satisfies TaskUpdate<ReleaseRecordListing>;
 		}
 
 		if (signal.aborted) {
-			return interrupted(label);
+			return failReadInterrupted(label);
 		}
 
-		const others = sumOf(found.map(file => file.others.length));
-		const unread = shorten(problems);
+		const resourceCount = sumNumbers(indexedFiles.map(file => file.others.length));
+		const readErrors = truncateReadErrors(errors);
 		// Only a scenario folder has a server time. Its extra files are expected.
-		const skipped = serverTime === null ? describeSkippedFiles(found.filter(({isSkipped}) => isSkipped).map(({file}) => file.name)) : [];
-		if (found.every(({objects}) => objects.length === 0) && (unread.length > 0 || (skipped.length > 0 && others === 0))) {
-			const reasons = [...unread.map(({message}) => message), ...skipped].join(' ');
-			return fail(unread[0]?.code ?? 'no-records', `No Helm records could be read. ${reasons}`, unread[0]?.hint ?? saveRecordsHint);
+		const skipped = serverTime === null ? describeSkippedFiles(indexedFiles.filter(({isSkipped}) => isSkipped).map(({file}) => file.name)) : [];
+		if (indexedFiles.every(({objects}) => objects.length === 0) && (readErrors.length > 0 || (skipped.length > 0 && resourceCount === 0))) {
+			const reasons = [...readErrors.map(({message}) => message), ...skipped].join(' ');
+			return fail(readErrors[0]?.code ?? 'no-records', `No Helm records could be read. ${reasons}`, readErrors[0]?.hint ?? saveRecordsHint);
 		}
 
 		return ok({
-			objects: onceEach(found.flatMap(({objects}) => objects)).filter(object => isInScope(object, scope)),
-			serverTime: serverTime ?? newestOf(found.map(({newest}) => newest)),
+			objects: deduplicateRecords(indexedFiles.flatMap(({objects}) => objects)).filter(object => isRecordInScope(object, scope)),
+			serverTime: serverTime ?? findLatestTime(indexedFiles.map(({newest}) => newest)),
 			serverTimeIsFloor: true,
 			narrowedTo: null,
-			unread,
-			others,
-			notes: [...found.flatMap(({notes}) => notes), ...skipped],
+			readErrors,
+			others: resourceCount,
+			notes: [...indexedFiles.flatMap(({notes}) => notes), ...skipped],
 		});
 	}
 
 	/** Checks the file again, because it may have been changed or deleted since it was listed. */
-	const homeOf = async (object: StoredObject): Promise<FoundFile | null> => {
-		const home = homes.get(object.origin ?? '');
-		if (home === undefined || home.stamp === 'read once') {
-			return home ?? null;
+	const findSourceFile = async (object: StoredObject): Promise<DumpFile | null> => {
+		const sourceFile = filesByOrigin.get(object.origin ?? '');
+		if (sourceFile === undefined || sourceFile.stamp === 'read once') {
+			return sourceFile ?? null;
 		}
 
 		try {
-			return describeFile(home.path, home.name, await stat(home.path));
+			return describeFile(sourceFile.path, sourceFile.name, await stat(sourceFile.path));
 		} catch {
 			return null;
 		}
 	};
 
 	const read = async (object: StoredObject, signal: AbortSignal): Promise<Result<StoredRecord>> => {
-		const gone = fail('not-found', `${object.kind} ${object.name} was changed or removed after it was read from ${object.origin ?? label}.`, 'Reload the folder.');
+		const notFound = fail('not-found', `${object.kind} ${object.name} was changed or removed after it was read from ${object.origin ?? label}.`, 'Reload the folder.');
 		if (signal.aborted) {
-			return interrupted(label);
+			return failReadInterrupted(label);
 		}
 
-		const home = await homeOf(object);
-		if (home === null) {
-			return gone;
+		const sourceFile = await findSourceFile(object);
+		if (sourceFile === null) {
+			return notFound;
 		}
 
-		const parsed = await index.parse(home, signal);
+		const parsed = await index.parse(sourceFile, signal);
 		if (!parsed.ok) {
-			return parsed.problem.code === 'not-found' ? gone : parsed;
+			return parsed.problem.code === 'not-found' ? notFound : parsed;
 		}
 
-		const record = parsed.value.records.find(candidate => candidate.object.origin === object.origin && stateKey(candidate.object) === stateKey(object));
-		return record === undefined ? gone : ok(record);
+		const record = parsed.value.records.find(candidate => candidate.object.origin === object.origin && getRecordCacheKey(candidate.object) === getRecordCacheKey(object));
+		return record === undefined ? notFound : ok(record);
 	};
 
 	return {list, read};

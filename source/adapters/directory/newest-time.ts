@@ -1,14 +1,14 @@
-import {isApiObject, objectAt} from '../../core/object/api-value.ts';
-import type {OtherObject} from '../../core/object/read-objects.ts';
+import {isApiObject, getObjectField} from '../../core/object/api-value.ts';
+import type {NonRecordObject} from '../../core/object/read-objects.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
 
-const timeOf = (value: unknown): number | null => {
+const parseOptionalTime = (value: unknown): number | null => {
 	const time = typeof value === 'string' ? Date.parse(value) : NaN;
 	return Number.isNaN(time) ? null : time;
 };
 
 /** Ignores nulls, and returns null if no time is known. */
-export const newestOf = (times: ReadonlyArray<number | null>): number | null => {
+export const findLatestTime = (times: ReadonlyArray<number | null>): number | null => {
 	let newest: number | null = null;
 	for (const time of times) {
 		if (time !== null && (newest === null || time > newest)) {
@@ -25,11 +25,11 @@ export const newestOf = (times: ReadonlyArray<number | null>): number | null => 
  * Only creationTimestamp and managedFields times count. Release bodies use the Helm client's clock, and other fields,
  * such as a certificate's expiry, may be in the future. Either could make a lock look older than it is.
  */
-export const newestTime = (records: readonly StoredObject[], others: readonly OtherObject[]): number | null => newestOf([
+export const findLatestServerTime = (records: readonly StoredObject[], others: readonly NonRecordObject[]): number | null => findLatestTime([
 	...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
 	...others.flatMap(({value}) => {
-		const metadata = isApiObject(value) ? objectAt(value, 'metadata') : {};
+		const metadata = isApiObject(value) ? getObjectField(value, 'metadata') : {};
 		const fields: readonly unknown[] = Array.isArray(metadata['managedFields']) ? metadata['managedFields'] : [];
 		return [metadata['creationTimestamp'], ...fields.map(field => isApiObject(field) ? field['time'] : null)];
 	}),
-].map(timeOf));
+].map(parseOptionalTime));

@@ -1,25 +1,25 @@
-import type {ObjectsFault, OtherObject} from '../../core/object/read-objects.ts';
+import type {DumpParseError, NonRecordObject} from '../../core/object/read-objects.ts';
 import type {StoredRecord} from '../../core/object/stored-object.ts';
-import {fail, type Problem} from '../../core/problem/problem.ts';
+import {fail, type AppError} from '../../core/problem/problem.ts';
 import {hasContent, parseInput, type InputLimits} from '../../core/record/parse-input.ts';
 
-export type Parsed = {
+export type ParsedFile = {
 	readonly records: readonly StoredRecord[];
-	readonly others: readonly OtherObject[];
+	readonly others: readonly NonRecordObject[];
 	/** Parse errors, each with its file and line. */
-	readonly problems: readonly Problem[];
+	readonly problems: readonly AppError[];
 	/** What was stripped from the file. */
 	readonly notes: readonly string[];
 	/** Whether the file contains nothing to read. */
 	readonly isSkipped: boolean;
 };
 
-const unreadable = (message: string, hint: string | null = null): Problem => fail('input-unreadable', message, hint).problem;
+const createUnreadableError = (message: string, hint: string | null = null): AppError => fail('input-unreadable', message, hint).problem;
 
-const faultIn = (name: string, {message, line, record}: ObjectsFault): Problem => unreadable(`${name} line ${line}: ${message}${record === null ? '' : `, in a section that mentions ${record}`}.`);
+const createSyntaxError = (name: string, {message, line, record}: DumpParseError): AppError => createUnreadableError(`${name} line ${line}: ${message}${record === null ? '' : `, in a section that mentions ${record}`}.`);
 
 /** Syntax errors are reported only for files that contain objects, or whose name says that they should. */
-export const parseFile = (bytes: Uint8Array, {name, promised}: {readonly name: string; readonly promised: boolean}, limits: InputLimits): Parsed => {
+export const parseFile = (bytes: Uint8Array, {name, expectsObjects: expectsResources}: {readonly name: string; readonly expectsObjects: boolean}, limits: InputLimits): ParsedFile => {
 	const input = parseInput(bytes, name, limits);
 	const records = [...input.records, ...input.bare.map(({stored}) => stored).filter(({object}) => object.name !== '')];
 	// The templates of a packaged chart are not live objects.
@@ -29,13 +29,13 @@ export const parseFile = (bytes: Uint8Array, {name, promised}: {readonly name: s
 
 	const problems = [
 		...input.problems,
-		...promised || hasContent(input) ? input.faults.map(fault => faultIn(fault.file, fault)) : [],
+		...expectsResources || hasContent(input) ? input.faults.map(error => createSyntaxError(error.file, error)) : [],
 		...input.bare
 			.filter(({stored}) => stored.object.name === '')
-			.map(({decoded: {fault}}) => unreadable(`${name} cannot be decoded. ${fault?.message ?? 'The release has no name.'}`, 'Run `helm-triage decode FILE` for details.')),
+			.map(({decoded: {fault: error}}) => createUnreadableError(`${name} cannot be decoded. ${error?.message ?? 'The release has no name.'}`, 'Run `helm-triage decode FILE` for details.')),
 	];
-	if (promised && input.kind === 'binary' && problems.length === 0) {
-		problems.push(unreadable(`${name} is binary data without Helm records.`, 'Only gzip, tar and zip are read. Unpack other archives first.'));
+	if (expectsResources && input.kind === 'binary' && problems.length === 0) {
+		problems.push(createUnreadableError(`${name} is binary data without Helm records.`, 'Only gzip, tar and zip are read. Unpack other archives first.'));
 	}
 
 	return {

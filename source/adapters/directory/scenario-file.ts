@@ -1,11 +1,11 @@
 import {isApiObject} from '../../core/object/api-value.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
-import type {ListedKind, ScenarioFacts, ScenarioLog} from '../../ports/scenario.ts';
+import type {FullyRecordedKind, ScenarioMetadata, ScenarioLog} from '../../ports/scenario.ts';
 
-const text = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
+const asNonEmptyString = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
 
-const servedKind = (value: unknown): ServedKind | null => {
+const parseServedKind = (value: unknown): ServedKind | null => {
 	if (!isApiObject(value)) {
 		return null;
 	}
@@ -21,7 +21,7 @@ const servedKind = (value: unknown): ServedKind | null => {
 		: null;
 };
 
-const listedKind = (value: unknown): ListedKind | null => {
+const parseListedKind = (value: unknown): FullyRecordedKind | null => {
 	if (!isApiObject(value)) {
 		return null;
 	}
@@ -32,7 +32,7 @@ const listedKind = (value: unknown): ListedKind | null => {
 		: null;
 };
 
-const recordedLog = (value: unknown): ScenarioLog | null => {
+const parseRecordedLog = (value: unknown): ScenarioLog | null => {
 	if (!isApiObject(value)) {
 		return null;
 	}
@@ -49,7 +49,7 @@ const recordedLog = (value: unknown): ScenarioLog | null => {
 		: null;
 };
 
-const parse = (json: string): unknown => {
+const tryParseJson = (json: string): unknown => {
 	try {
 		return JSON.parse(json) as unknown;
 	} catch {
@@ -62,16 +62,16 @@ const parse = (json: string): unknown => {
  * `serverTime` (RFC 3339) is required to compute ages, and `kinds` to plan actions. `logs` and `listed` (the kinds that
  * were recorded in full) are optional. An `input-unreadable` error lists the missing fields.
  */
-export const readScenarioFacts = (json: string, file: string): Result<ScenarioFacts> => {
-	const value = parse(json);
+export const parseScenarioFacts = (json: string, file: string): Result<ScenarioMetadata> => {
+	const value = tryParseJson(json);
 	if (!isApiObject(value)) {
 		return fail('input-unreadable', `${file} is not a JSON object.`, 'Remove the file to open the folder as a plain resource dump.');
 	}
 
-	const serverTime = Date.parse(text(value['serverTime']) ?? '');
-	const kinds = Array.isArray(value['kinds']) ? value['kinds'].map(servedKind) : [null];
-	const logs = Array.isArray(value['logs']) ? value['logs'].map(recordedLog) : [];
-	const listed = Array.isArray(value['listed']) ? value['listed'].map(listedKind) : [];
+	const serverTime = Date.parse(asNonEmptyString(value['serverTime']) ?? '');
+	const kinds = Array.isArray(value['kinds']) ? value['kinds'].map(parseServedKind) : [null];
+	const logs = Array.isArray(value['logs']) ? value['logs'].map(parseRecordedLog) : [];
+	const listed = Array.isArray(value['listed']) ? value['listed'].map(parseListedKind) : [];
 	const missing = [
 		...(Number.isNaN(serverTime) ? ['serverTime (such as 2026-11-02T03:14:09Z)'] : []),
 		...(kinds.includes(null) ? ['kinds (each with apiVersion, kind, plural and namespaced)'] : []),
@@ -81,14 +81,14 @@ export const readScenarioFacts = (json: string, file: string): Result<ScenarioFa
 	return missing.length > 0
 		? fail('input-unreadable', `${file} has missing or invalid fields: ${missing.join(', ')}.`, 'Remove the file to open the folder as a plain resource dump.')
 		: ok({
-			name: text(value['name']) ?? 'recorded cluster',
+			name: asNonEmptyString(value['name']) ?? 'recorded cluster',
 			serverTime,
-			context: text(value['context']),
-			server: text(value['server']),
-			namespace: text(value['namespace']) ?? 'default',
-			clusterUid: text(value['clusterUid']),
-			helmVersion: text(value['helmVersion']),
-			kubernetesVersion: text(value['kubernetesVersion']),
+			context: asNonEmptyString(value['context']),
+			server: asNonEmptyString(value['server']),
+			namespace: asNonEmptyString(value['namespace']) ?? 'default',
+			clusterUid: asNonEmptyString(value['clusterUid']),
+			helmVersion: asNonEmptyString(value['helmVersion']),
+			kubernetesVersion: asNonEmptyString(value['kubernetesVersion']),
 			kinds: kinds.filter(kind => kind !== null),
 			listed: listed.filter(kind => kind !== null),
 			logs: logs.filter(log => log !== null),

@@ -1,22 +1,22 @@
 import {stat} from 'node:fs/promises';
-import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
+import {getFileErrorCode, describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {FileSystem} from '../../ports/file-system.ts';
-import {parseFile, type Parsed} from './parse-file.ts';
-import {describeFile, walk, type FoundFile, type Walked} from './walk.ts';
+import {parseFile, type ParsedFile} from './parse-file.ts';
+import {describeFile, walkFolder, type DumpFile, type WalkEntry} from './walk.ts';
 
 /** A folder, a file, or a stream that can be read only once (standard input or a pipe). */
-export type Source = {
+export type DumpSource = {
 	/** The name used in the header and in messages. */
 	readonly label: string;
 	/** Null unless the source is a folder. */
 	readonly folder: string | null;
-	readonly find: (signal: AbortSignal) => AsyncGenerator<Walked, void, void>;
+	readonly find: (signal: AbortSignal) => AsyncGenerator<WalkEntry, void, void>;
 	/** Fails only if the file cannot be read. Parse errors are part of the returned value. */
-	readonly parse: (file: FoundFile, signal: AbortSignal) => Promise<Result<Parsed>>;
+	readonly parse: (file: DumpFile, signal: AbortSignal) => Promise<Result<ParsedFile>>;
 };
 
-export type SourceOptions = {
+export type DumpSourceOptions = {
 	readonly readInput: FileSystem['readInput'];
 	/** Larger files are reported and skipped. */
 	readonly maxFileBytes: number;
@@ -24,10 +24,10 @@ export type SourceOptions = {
 	readonly maxDecodedBytes: number;
 };
 
-const folderSource = (folder: string, {readInput, maxFileBytes, maxDecodedBytes}: SourceOptions): Source => ({
+const createFolderSource = (folder: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => ({
 	label: folder,
 	folder,
-	find: signal => walk(folder, signal),
+	find: signal => walkFolder(folder, signal),
 	async parse(file, signal) {
 		// An editor's swap file would look like a corrupt copy of the file being edited.
 		if (/(?:^|[\/\\])\./v.test(file.name)) {
@@ -39,11 +39,11 @@ const folderSource = (folder: string, {readInput, maxFileBytes, maxDecodedBytes}
 	},
 });
 
-const single = async function * (file: FoundFile): AsyncGenerator<Walked, void, void> {
+const walkSingleFile = async function * (file: DumpFile): AsyncGenerator<WalkEntry, void, void> {
 	yield {kind: 'file', file};
 };
 
-const fileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: SourceOptions): Source => ({
+const createFileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => ({
 	label: path,
 	folder: null,
 	async * find() {
@@ -51,49 +51,49 @@ const fileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: So
 	},
 	async parse({name}, signal) {
 		const bytes = await readInput(path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseFile(bytes.value, {name, promised: true}, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
+		return bytes.ok ? ok(parseFile(bytes.value, {name, expectsObjects: true}, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
 	},
 });
 
 /** Reads on first use and caches the result, because standard input and pipes cannot be read twice. */
-const streamSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: SourceOptions): Source => {
+const createStreamSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => {
 	const label = path === '-' ? 'standard input' : path;
-	const file: FoundFile = {
+	const file: DumpFile = {
 		path,
 		name: label,
 		size: 0,
 		stamp: 'read once',
-		promised: true,
+		expectsObjects: true,
 	};
-	const readOnce = async (signal: AbortSignal): Promise<Result<Parsed>> => {
+	const readOnce = async (signal: AbortSignal): Promise<Result<ParsedFile>> => {
 		const bytes = await readInput(path, maxFileBytes, signal);
 		return bytes.ok ? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
 	};
 
-	let read: Promise<Result<Parsed>> | null = null;
+	let cachedRead: Promise<Result<ParsedFile>> | null = null;
 	return {
 		label,
 		folder: null,
-		find: () => single(file),
+		find: () => walkSingleFile(file),
 		async parse(_file, signal) {
-			read ??= readOnce(signal);
-			return read;
+			cachedRead ??= readOnce(signal);
+			return cachedRead;
 		},
 	};
 };
 
 /** Chooses the source type for a path. Errors: `not-found`, `input-unreadable`. */
-export const openSource = async (path: string, options: SourceOptions): Promise<Result<Source>> => {
+export const openDumpSource = async (path: string, options: DumpSourceOptions): Promise<Result<DumpSource>> => {
 	if (path === '-') {
-		return ok(streamSource(path, options));
+		return ok(createStreamSource(path, options));
 	}
 
 	try {
 		const stats = await stat(path);
-		return stats.isDirectory() ? ok(folderSource(path, options)) : ok(stats.isFile() ? fileSource(path, options) : streamSource(path, options));
+		return stats.isDirectory() ? ok(createFolderSource(path, options)) : ok(stats.isFile() ? createFileSource(path, options) : createStreamSource(path, options));
 	} catch (error) {
-		return fileErrorCode(error) === 'ENOENT'
+		return getFileErrorCode(error) === 'ENOENT'
 			? fail('not-found', `No such file or directory: ${path}.`, 'Check the path, or use - to read standard input.')
-			: fail('input-unreadable', `Cannot open ${path}: ${fileErrorWords(error)}.`);
+			: fail('input-unreadable', `Cannot open ${path}: ${describeFileError(error)}.`);
 	}
 };

@@ -1,4 +1,4 @@
-export const sumOf = (numbers: Iterable<number>): number => {
+export const sumNumbers = (numbers: Iterable<number>): number => {
 	let sum = 0;
 	for (const number of numbers) {
 		sum += number;

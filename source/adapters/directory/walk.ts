@@ -1,11 +1,11 @@
 import type {Dirent, Stats} from 'node:fs';
 import {readdir, stat} from 'node:fs/promises';
 import path from 'node:path';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
-import {fail, type Problem} from '../../core/problem/problem.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
+import {fail, type AppError} from '../../core/problem/problem.ts';
 
 /** A file that may contain resources. */
-export type FoundFile = {
+export type DumpFile = {
 	readonly path: string;
 	/** The path relative to the opened folder. Used in messages and as the prefix of record origins. */
 	readonly name: string;
@@ -13,45 +13,45 @@ export type FoundFile = {
 	/** A cache key that changes whenever the file does. */
 	readonly stamp: string;
 	/** Whether the extension indicates YAML or JSON. Other files may fail to parse without an error. */
-	readonly promised: boolean;
+	readonly expectsObjects: boolean;
 };
 
-export type Walked = {readonly kind: 'file'; readonly file: FoundFile} | {readonly kind: 'problem'; readonly problem: Problem};
+export type WalkEntry = {readonly kind: 'file'; readonly file: DumpFile} | {readonly kind: 'problem'; readonly problem: AppError};
 
 /** Sorts identically on every machine, with revision 9 before revision 10. */
 const collator = new Intl.Collator('en', {numeric: true});
 
-const promising = new Set(['.yaml', '.yml', '.json']);
+const dumpExtensions = new Set(['.yaml', '.yml', '.json']);
 
-const isPackedDump = (name: string): boolean => /\.(?:ya?ml|json)\.gz$/iv.test(name);
+const isCompressedDump = (name: string): boolean => /\.(?:ya?ml|json)\.gz$/iv.test(name);
 
-const promises = (name: string): boolean => promising.has(path.extname(name).toLowerCase()) || isPackedDump(name);
+const hasDumpExtension = (name: string): boolean => dumpExtensions.has(path.extname(name).toLowerCase()) || isCompressedDump(name);
 
 /** The data files of a scenario folder. Its other files are prose and logs, which may quote objects. */
-const isScenarioData = (name: string): boolean => promises(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
+const isScenarioData = (name: string): boolean => hasDumpExtension(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
 
 /** Velero writes a second copy of each resource under `VERSION-preferredversion`, next to `namespaces` or `cluster`. */
-const isSecondCopy = (entry: Dirent, siblings: readonly Dirent[]): boolean => /^v\d\w*(?:-preferredversion)?$/v.test(entry.name) && siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
+const isVeleroDuplicate = (entry: Dirent, siblings: readonly Dirent[]): boolean => /^v\d\w*(?:-preferredversion)?$/v.test(entry.name) && siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
 
-export const describeFile = (file: string, name: string, stats: Stats): FoundFile => ({
+export const describeFile = (file: string, name: string, stats: Stats): DumpFile => ({
 	path: file,
 	name,
 	size: stats.size,
 	stamp: `${stats.ino} ${stats.size} ${stats.mtimeMs}`,
-	promised: promises(name),
+	expectsObjects: hasDumpExtension(name),
 });
 
-const problemAt = (what: string, name: string, error: unknown): Walked => ({
+const createWalkError = (entryType: string, name: string, error: unknown): WalkEntry => ({
 	kind: 'problem',
-	problem: fail('input-unreadable', `Cannot read the ${what} ${name}: ${fileErrorWords(error)}.`).problem,
+	problem: fail('input-unreadable', `Cannot read the ${entryType} ${name}: ${describeFileError(error)}.`).problem,
 });
 
 /** Sequential stat calls would each wait for the disk and the event loop. */
-const atOnce = 32;
+const statConcurrency = 32;
 
-type Looked = {readonly target: string; readonly stats: Stats | null; readonly error: unknown};
+type StatResult = {readonly target: string; readonly stats: Stats | null; readonly error: unknown};
 
-const look = async (target: string): Promise<Looked> => {
+const tryStat = async (target: string): Promise<StatResult> => {
 	try {
 		return {target, stats: await stat(target), error: null};
 	} catch (error) {
@@ -64,41 +64,41 @@ const look = async (target: string): Promise<Looked> => {
  * Skips `scenario.json` and hidden folders such as `.git`. Follows symbolic links but visits each target only once, so
  * cycles are safe. An unreadable entry is yielded as an error and the walk continues.
  */
-export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<Walked, void, void> {
+export async function * walkFolder(root: string, signal: AbortSignal): AsyncGenerator<WalkEntry, void, void> {
 	const seen = new Set<string>();
-	const scenario = await look(path.join(root, 'scenario.json'));
-	const mayHold = (name: string): boolean => scenario.stats === null || (isScenarioData(name) && path.basename(name) !== 'expected.json' && !path.basename(name).startsWith('.'));
+	const scenario = await tryStat(path.join(root, 'scenario.json'));
+	const shouldReadFile = (name: string): boolean => scenario.stats === null || (isScenarioData(name) && path.basename(name) !== 'expected.json' && !path.basename(name).startsWith('.'));
 
-	async function * enter(folder: string): AsyncGenerator<Walked, void, void> {
+	async function * visitFolder(folder: string): AsyncGenerator<WalkEntry, void, void> {
 		const name = path.relative(root, folder);
 		let entries: Dirent[];
 		try {
 			entries = await readdir(folder, {withFileTypes: true});
 		} catch (error) {
-			yield problemAt('folder', name === '' ? root : name, error);
+			yield createWalkError('folder', name === '' ? root : name, error);
 			return;
 		}
 
-		const named = entries
-			.filter(entry => (entry.isFile() || !entry.name.startsWith('.')) && entry.name !== 'scenario.json' && !isSecondCopy(entry, entries) && (!entry.isFile() || mayHold(entry.name)))
-			.map(({name: last}) => path.join(folder, last))
+		const paths = entries
+			.filter(entry => (entry.isFile() || !entry.name.startsWith('.')) && entry.name !== 'scenario.json' && !isVeleroDuplicate(entry, entries) && (!entry.isFile() || shouldReadFile(entry.name)))
+			.map(({name: baseName}) => path.join(folder, baseName))
 			.toSorted(collator.compare);
-		for (let first = 0; first < named.length; first += atOnce) {
-			const looked = await Promise.all(named.slice(first, first + atOnce).map(look));
-			for (const {target, stats, error} of looked) {
+		for (let offset = 0; offset < paths.length; offset += statConcurrency) {
+			const statResults = await Promise.all(paths.slice(offset, offset + statConcurrency).map(tryStat));
+			for (const {target, stats, error} of statResults) {
 				if (signal.aborted) {
 					return;
 				}
 
-				yield * found(target, stats, error);
+				yield * visitEntry(target, stats, error);
 			}
 		}
 	}
 
-	async function * found(target: string, stats: Stats | null, error: unknown): AsyncGenerator<Walked, void, void> {
+	async function * visitEntry(target: string, stats: Stats | null, error: unknown): AsyncGenerator<WalkEntry, void, void> {
 		const name = path.relative(root, target);
 		if (stats === null) {
-			yield problemAt('file', name, error);
+			yield createWalkError('file', name, error);
 			return;
 		}
 
@@ -109,8 +109,8 @@ export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<
 
 		if (stats.isDirectory()) {
 			seen.add(identity);
-			yield * enter(target);
-		} else if (stats.isFile() && mayHold(target)) {
+			yield * visitFolder(target);
+		} else if (stats.isFile() && shouldReadFile(target)) {
 			seen.add(identity);
 			yield {kind: 'file', file: describeFile(target, name, stats)};
 		}
@@ -118,5 +118,5 @@ export async function * walk(root: string, signal: AbortSignal): AsyncGenerator<
 
 	const {dev, ino} = await stat(root);
 	seen.add(`${dev}:${ino}`);
-	yield * enter(root);
+	yield * visitFolder(root);
 }

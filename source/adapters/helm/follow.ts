@@ -2,14 +2,14 @@ import type {FileHandle} from 'node:fs/promises';
 import {StringDecoder} from 'node:string_decoder';
 import {setTimeout as delay} from 'node:timers/promises';
 
-const pieceBytes = 64 * 1024;
-const longestLine = 64 * 1024;
-const pauseMilliseconds = 50;
+const followBufferBytes = 64 * 1024;
+const maxLineLength = 64 * 1024;
+const followPollIntervalMs = 50;
 
 /** Splits a line into chunks of bounded length. An empty line yields one empty chunk. */
-function * inPieces(line: string): Generator<string> {
-	for (let from = 0; from === 0 || from < line.length; from += longestLine) {
-		yield line.slice(from, from + longestLine);
+function * splitLongLine(line: string): Generator<string> {
+	for (let offset = 0; offset === 0 || offset < line.length; offset += maxLineLength) {
+		yield line.slice(offset, offset + maxLineLength);
 	}
 }
 
@@ -17,26 +17,26 @@ function * inPieces(line: string): Generator<string> {
  * Yields the lines of a file as another process writes them, until `hasEnded` returns true and the file is fully read.
  * Long lines are split into 64 KiB chunks to bound memory use. Line endings, including carriage returns, are removed.
  */
-export async function * followLines(file: FileHandle, ended: () => boolean): AsyncGenerator<string, void, void> {
+export async function * followLines(file: FileHandle, hasEnded: () => boolean): AsyncGenerator<string, void, void> {
 	const decoder = new StringDecoder('utf8');
-	const piece = new Uint8Array(pieceBytes);
+	const buffer = new Uint8Array(followBufferBytes);
 	let position = 0;
-	let rest = '';
+	let partialLine = '';
 	for (;;) {
 		// Check before reading, so that the final read includes everything written before the exit.
-		const isLast = ended();
-		const {bytesRead} = await file.read(piece, 0, pieceBytes, position);
+		const isLast = hasEnded();
+		const {bytesRead} = await file.read(buffer, 0, followBufferBytes, position);
 		position += bytesRead;
-		const lines = (rest + decoder.write(Buffer.from(piece.subarray(0, bytesRead)))).split('\n');
-		rest = lines.pop()!;
+		const lines = (partialLine + decoder.write(Buffer.from(buffer.subarray(0, bytesRead)))).split('\n');
+		partialLine = lines.pop()!;
 		for (const line of lines) {
-			yield * inPieces(line.endsWith('\r') ? line.slice(0, -1) : line);
+			yield * splitLongLine(line.endsWith('\r') ? line.slice(0, -1) : line);
 		}
 
-		if (rest.length >= longestLine) {
-			const whole = rest.length - (rest.length % longestLine);
-			yield * inPieces(rest.slice(0, whole));
-			rest = rest.slice(whole);
+		if (partialLine.length >= maxLineLength) {
+			const flushLength = partialLine.length - (partialLine.length % maxLineLength);
+			yield * splitLongLine(partialLine.slice(0, flushLength));
+			partialLine = partialLine.slice(flushLength);
 		}
 
 		if (bytesRead !== 0) {
@@ -47,11 +47,11 @@ export async function * followLines(file: FileHandle, ended: () => boolean): Asy
 			break;
 		}
 
-		await delay(pauseMilliseconds);
+		await delay(followPollIntervalMs);
 	}
 
-	rest += decoder.end();
-	if (rest !== '') {
-		yield rest;
+	partialLine += decoder.end();
+	if (partialLine !== '') {
+		yield partialLine;
 	}
 }

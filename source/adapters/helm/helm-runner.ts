@@ -1,15 +1,15 @@
 import {rm} from 'node:fs/promises';
 import {execa} from 'execa';
-import type {HelmFound} from '../../core/helm/found.ts';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
+import type {HelmBinary} from '../../core/helm/found.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {HelmExit, HelmKubeconfig, HelmRunner} from '../../ports/helm-runner.ts';
 import {followLines} from './follow.ts';
-import {interrupt, patience} from './interrupt.ts';
-import {locateHelm, type Located} from './locate.ts';
-import {nameForWriter, openOutput, replaceByRedacted, runningOutputs, sweepOutputs, type OutputFile} from './output-file.ts';
+import {interruptProcess, signalGracePeriodMs} from './interrupt.ts';
+import {locateHelm, type HelmBinary as Located} from './locate.ts';
+import {renameWithPid, openOutput, redactOutputFile, listRunningHelmProcesses, redactOrphanedOutputs, type OutputFile} from './output-file.ts';
 import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
-import {isSupported, parseVersion} from './version.ts';
+import {isSupportedHelmVersion, parseHelmVersion} from './version.ts';
 
 export type HelmRunnerOptions = {
 	/** The value of `--helm`. */
@@ -25,20 +25,20 @@ export type HelmRunnerOptions = {
 	/** Redacts secrets from the output after Helm exits. */
 	readonly redact: (text: string) => string;
 	/** The grace period in milliseconds before an interrupt escalates to the next signal. */
-	readonly patience?: number;
+	readonly signalGracePeriodMs?: number;
 };
 
-const longestTail = 64 * 1024;
-const versionTimeout = 10_000;
+const maxOutputTailLength = 64 * 1024;
+const versionTimeoutMs = 10_000;
 
 /** Disables color and plugins. A broken plugin makes every Helm 4 command fail. */
-const environmentOf = (base: Readonly<Record<string, string>>): Record<string, string> => ({...base, HELM_NO_PLUGINS: '1', NO_COLOR: '1'});
+const buildRunEnvironment = (base: Readonly<Record<string, string>>): Record<string, string> => ({...base, HELM_NO_PLUGINS: '1', NO_COLOR: '1'});
 
-type Answer = {readonly timedOut: boolean; readonly exitCode?: number | undefined; readonly code?: string | undefined};
+type VersionCommandResult = {readonly timedOut: boolean; readonly exitCode?: number | undefined; readonly code?: string | undefined};
 
-const whyNoVersion = ({timedOut, exitCode, code}: Answer): string => {
+const describeVersionFailure = ({timedOut, exitCode, code}: VersionCommandResult): string => {
 	if (timedOut) {
-		return `did not respond within ${versionTimeout / 1000} s`;
+		return `did not respond within ${versionTimeoutMs / 1000} s`;
 	}
 
 	if (exitCode === undefined) {
@@ -49,42 +49,42 @@ const whyNoVersion = ({timedOut, exitCode, code}: Answer): string => {
 };
 
 /** Unsets HELM_DRIVER, because an unknown driver breaks even `helm version` (verified on 3.22.0 and 4.3.1). */
-const askVersion = async ({file, shown}: Located, options: HelmRunnerOptions, signal: AbortSignal): Promise<Result<HelmFound>> => {
-	const {HELM_DRIVER: _, ...environment} = environmentOf(options.helmEnvironment);
-	const answer = await execa(file, ['version', '--template', '{{.Version}}'], {
+const detectHelmVersion = async ({file, shown: displayName}: Located, options: HelmRunnerOptions, signal: AbortSignal): Promise<Result<HelmBinary>> => {
+	const {HELM_DRIVER: _, ...environment} = buildRunEnvironment(options.helmEnvironment);
+	const result = await execa(file, ['version', '--template', '{{.Version}}'], {
 		env: environment,
 		extendEnv: false,
 		stdin: 'ignore',
 		reject: false,
-		timeout: versionTimeout,
+		timeout: versionTimeoutMs,
 		cancelSignal: signal,
 		killDescendants: true,
 		maxBuffer: 64 * 1024,
 	});
-	if (answer.isCanceled) {
+	if (result.isCanceled) {
 		return fail('interrupted', 'Interrupted while checking the Helm version.');
 	}
 
-	const version = answer.failed ? null : parseVersion(answer.stdout);
-	return version === null ? fail('helm-unsupported', `Cannot determine the Helm version: ${shown} ${whyNoVersion(answer)}.`, 'Use --helm PATH to select Helm 3.14 or newer, or Helm 4.') : ok({path: shown, ...version, supported: isSupported(version)});
+	const version = result.failed ? null : parseHelmVersion(result.stdout);
+	return version === null ? fail('helm-unsupported', `Cannot determine the Helm version: ${displayName} ${describeVersionFailure(result)}.`, 'Use --helm PATH to select Helm 3.14 or newer, or Helm 4.') : ok({path: displayName, ...version, supported: isSupportedHelmVersion(version)});
 };
 
 /** Helm is never started without an output file. Errors: `state-unwritable`. */
-const open = async (folder: string): Promise<Result<OutputFile>> => {
+const tryOpenOutput = async (folder: string): Promise<Result<OutputFile>> => {
 	try {
 		return ok(await openOutput(folder));
 	} catch (error) {
-		return fail('state-unwritable', `Cannot create a file for Helm's output in ${folder}: ${fileErrorWords(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
+		return fail('state-unwritable', `Cannot create a file for Helm's output in ${folder}: ${describeFileError(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
 	}
 };
 
-async function * runHelm({file, shown}: Located, arguments_: readonly string[], options: HelmRunnerOptions, signal: AbortSignal): AsyncGenerator<string, Result<HelmExit>, void> {
+async function * runHelm({file, shown: displayName}: Located, arguments_: readonly string[], options: HelmRunnerOptions, signal: AbortSignal): AsyncGenerator<string, Result<HelmExit>, void> {
 	const connection = await options.kubeconfig(signal);
 	if (!connection.ok) {
 		return connection;
 	}
 
-	const output = await open(options.outputFolder);
+	const output = await tryOpenOutput(options.outputFolder);
 	if (!output.ok) {
 		return output;
 	}
@@ -106,50 +106,50 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
 		cleanup: false,
 		stdio: ['ignore', descriptor, descriptor, kubeconfig.lease ?? 'ignore'],
 		buffer: false,
-		env: {...environmentOf(options.helmEnvironment), KUBECONFIG: kubeconfig.file},
+		env: {...buildRunEnvironment(options.helmEnvironment), KUBECONFIG: kubeconfig.file},
 		extendEnv: false,
 		reject: false,
 	});
-	let ended = false;
-	let calmDown: (() => void) | null = null;
-	const stop = (): void => {
-		calmDown ??= child.pid === undefined ? null : interrupt(child.pid, options.patience ?? patience);
+	let hasExited = false;
+	let cancelEscalation: (() => void) | null = null;
+	const onAbort = (): void => {
+		cancelEscalation ??= child.pid === undefined ? null : interruptProcess(child.pid, options.signalGracePeriodMs ?? signalGracePeriodMs);
 	};
 
 	try {
 		const settled = (async () => {
 			const result = await child;
-			ended = true;
+			hasExited = true;
 			return result;
 		})();
-		const raw = child.pid === undefined ? output.value.file : await nameForWriter(output.value.file, child.pid);
-		signal.addEventListener('abort', stop);
+		const rawFile = child.pid === undefined ? output.value.file : await renameWithPid(output.value.file, child.pid);
+		signal.addEventListener('abort', onAbort);
 		if (signal.aborted) {
-			stop();
+			onAbort();
 		}
 
 		let tail = '';
-		for await (const line of followLines(handle, () => ended)) {
-			tail = `${tail}${line}\n`.slice(-longestTail);
+		for await (const line of followLines(handle, () => hasExited)) {
+			tail = `${tail}${line}\n`.slice(-maxOutputTailLength);
 			yield line;
 		}
 
 		const result = await settled;
 		await kubeconfig.remove();
 		if (result.exitCode === undefined && result.signal === undefined) {
-			await replaceByRedacted(raw, options.redact);
-			return fail('helm-missing', `${shown} could not be started: ${result.code ?? 'unknown error'}.`, 'Use --helm PATH to select another Helm binary.');
+			await redactOutputFile(rawFile, options.redact);
+			return fail('helm-missing', `${displayName} could not be started: ${result.code ?? 'unknown error'}.`, 'Use --helm PATH to select another Helm binary.');
 		}
 
 		return ok({
 			exitCode: result.exitCode ?? null,
 			signal: result.signal ?? null,
 			output: tail,
-			outputFile: await replaceByRedacted(raw, options.redact),
+			outputFile: await redactOutputFile(rawFile, options.redact),
 		});
 	} finally {
-		(calmDown as (() => void) | null)?.();
-		signal.removeEventListener('abort', stop);
+		(cancelEscalation as (() => void) | null)?.();
+		signal.removeEventListener('abort', onAbort);
 		// Helm keeps running if the caller stops reading. Only the abort signal interrupts it.
 		child.nodeChildProcess.unref();
 		kubeconfig.lease?.destroy();
@@ -163,23 +163,23 @@ async function * runHelm({file, shown}: Located, arguments_: readonly string[], 
  * process. The file is redacted when Helm exits, or at the next start at the latest.
  */
 export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
-	let found: Result<HelmFound> | null = null;
+	let detected: Result<HelmBinary> | null = null;
 	return {
 		async find(signal) {
-			if (found?.ok) {
-				return found;
+			if (detected?.ok) {
+				return detected;
 			}
 
-			await sweepOutputs(options.outputFolder, options.redact).catch(() => undefined);
+			await redactOrphanedOutputs(options.outputFolder, options.redact).catch(() => undefined);
 			await sweepKubeconfigs(options.outputFolder).catch(() => undefined);
-			const located = locateHelm(options.helm, options.environment);
-			found = located.ok ? await askVersion(located.value, options, signal) : located;
-			return found;
+			const binary = locateHelm(options.helm, options.environment);
+			detected = binary.ok ? await detectHelmVersion(binary.value, options, signal) : binary;
+			return detected;
 		},
-		running: async () => runningOutputs(options.outputFolder),
+		running: async () => listRunningHelmProcesses(options.outputFolder),
 		async * run(arguments_, signal) {
-			const located = locateHelm(options.helm, options.environment);
-			return located.ok ? (yield * runHelm(located.value, arguments_, options, signal)) : located;
+			const binary = locateHelm(options.helm, options.environment);
+			return binary.ok ? (yield * runHelm(binary.value, arguments_, options, signal)) : binary;
 		},
 	};
 };

@@ -1,6 +1,6 @@
 import process from 'node:process';
 
-export const patience = 10_000;
+export const signalGracePeriodMs = 10_000;
 
 /** Signals a process group, ignoring one that has already exited. */
 const signalGroup = (pid: number, signal: NodeJS.Signals): void => {
@@ -16,10 +16,10 @@ const signalGroup = (pid: number, signal: NodeJS.Signals): void => {
  * Sends SIGINT to a detached process, then SIGTERM and SIGKILL after one grace period each.
  * Returns a function that cancels the remaining signals. Call it when the process exits.
  */
-export const interrupt = (pid: number, milliseconds: number = patience): () => void => {
+export const interruptProcess = (pid: number, gracePeriodMs: number = signalGracePeriodMs): () => void => {
 	const timers = [
-		setTimeout(signalGroup, milliseconds, pid, 'SIGTERM'),
-		setTimeout(signalGroup, 2 * milliseconds, pid, 'SIGKILL'),
+		setTimeout(signalGroup, gracePeriodMs, pid, 'SIGTERM'),
+		setTimeout(signalGroup, 2 * gracePeriodMs, pid, 'SIGKILL'),
 	];
 	signalGroup(pid, 'SIGINT');
 	return () => {

@@ -5,7 +5,7 @@ import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export type Located = {
+export type HelmBinary = {
 	/** The absolute path. */
 	readonly file: string;
 	/** The name to display: the command name if it was found in PATH, otherwise the path. */
@@ -21,22 +21,22 @@ const isExecutable = (file: string): boolean => {
 	}
 };
 
-const candidates = (file: string, platform: NodeJS.Platform): string[] => platform === 'win32' ? [`${file}.exe`, file] : [file];
+const listExecutableNames = (file: string, platform: NodeJS.Platform): string[] => platform === 'win32' ? [`${file}.exe`, file] : [file];
 
-const onPath = (name: string, environment: Environment, platform: NodeJS.Platform): string | null => (environment['PATH'] ?? environment['Path'] ?? '')
+const findInPath = (name: string, environment: Environment, platform: NodeJS.Platform): string | null => (environment['PATH'] ?? environment['Path'] ?? '')
 	.split(path.delimiter)
 	.filter(folder => folder !== '')
-	.flatMap(folder => candidates(path.resolve(folder, name), platform))
+	.flatMap(folder => listExecutableNames(path.resolve(folder, name), platform))
 	.find(file => isExecutable(file)) ?? null;
 
 /** Like a shell, looks up a name without a slash in PATH and resolves anything else against the working directory. */
-const resolved = (name: string, environment: Environment, platform: NodeJS.Platform): Located | null => {
+const resolveExecutable = (name: string, environment: Environment, platform: NodeJS.Platform): HelmBinary | null => {
 	if (!name.includes('/') && !name.includes(path.sep)) {
-		const file = onPath(name, environment, platform);
+		const file = findInPath(name, environment, platform);
 		return file === null ? null : {file, shown: name};
 	}
 
-	const file = candidates(path.resolve(name), platform).find(candidate => isExecutable(candidate));
+	const file = listExecutableNames(path.resolve(name), platform).find(candidate => isExecutable(candidate));
 	return file === undefined ? null : {file, shown: file};
 };
 
@@ -45,16 +45,16 @@ const resolved = (name: string, environment: Environment, platform: NodeJS.Platf
  * a relative path or a bare name.
  * Errors: `helm-missing`. An invalid `--helm` never falls back to another binary.
  */
-export const locateHelm = (flag: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): Result<Located> => {
+export const locateHelm = (flag: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): Result<HelmBinary> => {
 	if (flag !== null) {
-		const named = resolved(flag, environment, platform);
-		return named === null
+		const binary = resolveExecutable(flag, environment, platform);
+		return binary === null
 			? fail('helm-missing', `--helm: ${flag} was not found or is not executable.`, 'Pass the path of a Helm binary, or omit --helm to use the one in PATH.')
-			: ok(named);
+			: ok(binary);
 	}
 
-	const plugin = environment['HELM_BIN'] ?? '';
-	const found = (plugin === '' ? null : resolved(plugin, environment, platform)) ?? resolved('helm', environment, platform);
+	const helmBin = environment['HELM_BIN'] ?? '';
+	const found = (helmBin === '' ? null : resolveExecutable(helmBin, environment, platform)) ?? resolveExecutable('helm', environment, platform);
 	return found === null
 		? fail('helm-missing', 'Helm was not found in PATH.', 'Install Helm 3.14 or newer, or Helm 4, or pass --helm PATH. Inspecting and diagnosing releases works without Helm.')
 		: ok(found);

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import type {JournalEntry} from '../../core/journal/journal-text.ts';
-import {isRunOf, type HelmProcess} from '../../core/lock/own-run.ts';
+import {matchesJournalEntry, type HelmProcess} from '../../core/lock/own-run.ts';
 import type {HelmLog} from '../../ports/file-system.ts';
 
 /** The file that receives Helm's unredacted output while it runs. */
@@ -14,14 +14,14 @@ export type OutputFile = {
 };
 
 /** `TIME-N-pPARENT-PID.raw` while Helm runs and `TIME-N-pPARENT.log` once redacted. Older versions left out the parent. */
-const outputName = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(?<pid>\d+)\.raw|\.log)$/v;
+const outputNamePattern = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(?<pid>\d+)\.raw|\.log)$/v;
 
 /** Keeps the logs of runs in the same second apart. */
 let runCount = 0;
 
-const stemOf = (file: string): string => file.slice(0, file.lastIndexOf('-'));
+const stripPidSuffix = (file: string): string => file.slice(0, file.lastIndexOf('-'));
 
-const stamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gv, '');
+const formatFileTimestamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gv, '');
 
 /**
  * Creates a file for Helm's output (mode 0600, directories 0700). Its name contains our process ID until Helm's is
@@ -30,7 +30,7 @@ const stamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gv,
 export const openOutput = async (folder: string): Promise<OutputFile> => {
 	await mkdir(folder, {recursive: true, mode: 0o700});
 	for (let attempt = 0; ; attempt++) {
-		const file = path.join(folder, `${stamp()}-${runCount++}-p${process.pid}-${process.pid}.raw`);
+		const file = path.join(folder, `${formatFileTimestamp()}-${runCount++}-p${process.pid}-${process.pid}.raw`);
 		try {
 			return {file, handle: await open(file, 'wx+', 0o600)};
 		} catch (error) {
@@ -42,28 +42,28 @@ export const openOutput = async (folder: string): Promise<OutputFile> => {
 };
 
 /** Puts Helm's process ID in the file name, so that a later invocation can check whether it is still running. */
-export const nameForWriter = async (file: string, pid: number): Promise<string> => {
-	const named = `${stemOf(file)}-${pid}.raw`;
-	await rename(file, named);
-	return named;
+export const renameWithPid = async (file: string, pid: number): Promise<string> => {
+	const renamed = `${stripPidSuffix(file)}-${pid}.raw`;
+	await rename(file, renamed);
+	return renamed;
 };
 
-const pieceBytes = 1024 * 1024;
+const redactChunkBytes = 1024 * 1024;
 
 /** Redacts in chunks of whole lines to bound memory use. */
 const copyRedacted = async (from: string, to: string, redact: (text: string) => string): Promise<void> => {
 	const source = await open(from, 'r');
 	const target = await open(to, 'w', 0o600);
 	try {
-		let rest = '';
-		for await (const part of source.createReadStream({encoding: 'utf8', highWaterMark: pieceBytes, autoClose: false})) {
-			const text = rest + (part as string);
+		let partialLine = '';
+		for await (const chunk of source.createReadStream({encoding: 'utf8', highWaterMark: redactChunkBytes, autoClose: false})) {
+			const text = partialLine + (chunk as string);
 			const end = text.lastIndexOf('\n') + 1;
-			rest = text.slice(end);
+			partialLine = text.slice(end);
 			await target.write(redact(text.slice(0, end)));
 		}
 
-		await target.write(redact(rest));
+		await target.write(redact(partialLine));
 		await target.sync();
 	} finally {
 		await source.close();
@@ -72,20 +72,20 @@ const copyRedacted = async (from: string, to: string, redact: (text: string) => 
 };
 
 /** Writes a redacted log, deletes the raw output and returns the log's path. */
-export const replaceByRedacted = async (raw: string, redact: (text: string) => string): Promise<string> => {
-	const file = `${stemOf(raw)}.log`;
-	await copyRedacted(raw, file, redact);
-	await rm(raw);
+export const redactOutputFile = async (rawFile: string, redact: (text: string) => string): Promise<string> => {
+	const file = `${stripPidSuffix(rawFile)}.log`;
+	await copyRedacted(rawFile, file, redact);
+	await rm(rawFile);
 	return file;
 };
 
 /** An output file. `pid` is Helm's process ID, or null once the file has been redacted. */
-type Output = Pick<HelmProcess, 'started' | 'parentPid'> & {readonly file: string; readonly pid: number | null};
+type OutputFileInfo = Pick<HelmProcess, 'started' | 'parentPid'> & {readonly file: string; readonly pid: number | null};
 
-const listOutputs = async (folder: string): Promise<readonly Output[]> => {
+const listOutputs = async (folder: string): Promise<readonly OutputFileInfo[]> => {
 	const names = await readdir(folder).catch(() => []);
 	return names.toSorted((a, b) => a.localeCompare(b, 'en', {numeric: true})).flatMap(name => {
-		const {stamp: time, parent, pid} = outputName.exec(name)?.groups ?? {};
+		const {stamp: time, parent, pid} = outputNamePattern.exec(name)?.groups ?? {};
 		return time === undefined
 			? []
 			: [{
@@ -113,7 +113,7 @@ const isRunning = async (pid: number, seenAt: number): Promise<boolean> => {
 	return !/^State:\s+Z/mv.test(await readFile(`/proc/${pid}/status`, 'utf8').catch(() => ''));
 };
 
-const isHelmRunning = async ({file, pid}: Output): Promise<boolean> => {
+const isHelmRunning = async ({file, pid}: OutputFileInfo): Promise<boolean> => {
 	if (pid === null) {
 		return false;
 	}
@@ -123,7 +123,7 @@ const isHelmRunning = async ({file, pid}: Output): Promise<boolean> => {
 };
 
 /** Redacts the raw output of every Helm that exited after its helm-triage did. */
-export const sweepOutputs = async (folder: string, redact: (text: string) => string): Promise<void> => {
+export const redactOrphanedOutputs = async (folder: string, redact: (text: string) => string): Promise<void> => {
 	for (const output of await listOutputs(folder)) {
 		const {file, pid, parentPid, started} = output;
 		if (pid === null || await isHelmRunning(output)) {
@@ -131,7 +131,7 @@ export const sweepOutputs = async (folder: string, redact: (text: string) => str
 		}
 
 		if (parentPid === undefined || parentPid === process.pid || !await isRunning(parentPid, started)) {
-			await replaceByRedacted(file, redact);
+			await redactOutputFile(file, redact);
 		}
 	}
 };
@@ -150,7 +150,7 @@ const readTail = async (file: string): Promise<string> => {
 };
 
 /** The Helm processes that any helm-triage started on this machine and that are still running. */
-export const runningOutputs = async (folder: string): Promise<readonly HelmProcess[]> => {
+export const listRunningHelmProcesses = async (folder: string): Promise<readonly HelmProcess[]> => {
 	const running: HelmProcess[] = [];
 	for (const output of await listOutputs(folder)) {
 		const {file, pid, parentPid, started} = output;
@@ -164,13 +164,13 @@ export const runningOutputs = async (folder: string): Promise<readonly HelmProce
 };
 
 /** Reads the log of a run whose helm-triage and Helm have both exited. Null while either may be running. */
-export const readLostOutput = async (folder: string, start: JournalEntry): Promise<HelmLog | null> => {
+export const readOrphanedOutput = async (folder: string, start: JournalEntry): Promise<HelmLog | null> => {
 	if (start.pid !== undefined && (start.host !== os.hostname() || await isRunning(start.pid, Date.parse(start.time)))) {
 		return null;
 	}
 
 	const outputs = await listOutputs(folder);
-	const matches = outputs.filter(output => isRunOf(start, output));
+	const matches = outputs.filter(output => matchesJournalEntry(start, output));
 	// An unversioned entry is matched by time alone, which is only safe with exactly one candidate.
 	if (start.pid === undefined && matches.length !== 1) {
 		return null;
@@ -186,7 +186,7 @@ export const readLostOutput = async (folder: string, start: JournalEntry): Promi
 
 /** Replaces a log with its redacted text. It may have been swept already, by a command that did not know the release's secrets. */
 export const replaceOutput = async (file: string, redacted: string): Promise<string> => {
-	const log = file.endsWith('.raw') ? `${stemOf(file)}.log` : file;
+	const log = file.endsWith('.raw') ? `${stripPidSuffix(file)}.log` : file;
 	const temporary = `${log}.${randomUUID()}`;
 	await writeFile(temporary, redacted, {mode: 0o600});
 	await rename(temporary, log);

@@ -5,7 +5,7 @@ import {readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import type {Writable} from 'node:stream';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {HelmKubeconfig} from '../../ports/helm-runner.ts';
 
@@ -17,10 +17,10 @@ type PrivateKubeconfig = {
 	readonly remove: () => Promise<void>;
 };
 
-const extension = '.kubeconfig';
+const kubeconfigExtension = '.kubeconfig';
 
 /** The part of the name that a run's output file and kubeconfig share. */
-const runPrefix = (file: string): string => file.slice(0, file.lastIndexOf('-') + 1);
+const getRunPrefix = (file: string): string => file.slice(0, file.lastIndexOf('-') + 1);
 
 /** Starts a process that removes the file when its stdin closes, which also happens if we are killed. */
 const startCleaner = (file: string): Writable | null => {
@@ -38,13 +38,13 @@ const startCleaner = (file: string): Writable | null => {
 
 /** Writes the kubeconfig (mode 0600) next to the run's output file. Errors: `state-unwritable`. */
 export const writePrivateKubeconfig = async (outputFile: string, {text, onRewritten}: HelmKubeconfig): Promise<Result<PrivateKubeconfig>> => {
-	const file = `${runPrefix(outputFile)}${randomUUID().replaceAll('-', '')}${extension}`;
+	const file = `${getRunPrefix(outputFile)}${randomUUID().replaceAll('-', '')}${kubeconfigExtension}`;
 	const lease = startCleaner(file);
 	try {
 		await writeFile(file, text, {flag: 'wx', mode: 0o600});
 	} catch (error) {
 		lease?.destroy();
-		return fail('state-unwritable', `Cannot write Helm's kubeconfig in ${path.dirname(file)}: ${fileErrorWords(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
+		return fail('state-unwritable', `Cannot write Helm's kubeconfig in ${path.dirname(file)}: ${describeFileError(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
 	}
 
 	return ok({
@@ -70,7 +70,7 @@ export const withKubeconfig = (arguments_: readonly string[], file: string): rea
 /** Removes the kubeconfigs of finished runs, as left by a power failure. A run has a `.raw` output file until it is finished. */
 export const sweepKubeconfigs = async (folder: string): Promise<void> => {
 	const names = await readdir(folder).catch(() => []);
-	const active = new Set(names.filter(name => name.endsWith('.raw')).map(name => runPrefix(name)));
-	const stale = names.filter(name => name.endsWith(extension) && !active.has(runPrefix(name)));
+	const active = new Set(names.filter(name => name.endsWith('.raw')).map(name => getRunPrefix(name)));
+	const stale = names.filter(name => name.endsWith(kubeconfigExtension) && !active.has(getRunPrefix(name)));
 	await Promise.all(stale.map(async name => rm(path.join(folder, name), {force: true})));
 };

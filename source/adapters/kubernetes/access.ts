@@ -1,9 +1,9 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {noCluster, noUser, type Kubeconfig, type KubeconfigCluster, type KubeconfigUser} from './kubeconfig.ts';
-import type {Overrides} from './overrides.ts';
+import {emptyKubeconfigCluster, emptyKubeconfigUser, type Kubeconfig, type KubeconfigCluster, type KubeconfigUser} from './kubeconfig.ts';
+import type {KubeconfigOverrides} from './overrides.ts';
 
 /** The cluster and user settings for a connection, with all overrides applied. */
-export type Access = {
+export type ClusterAccess = {
 	/** A URL with a scheme, an optional path and no trailing slash. */
 	readonly server: string;
 	readonly cluster: KubeconfigCluster;
@@ -12,17 +12,17 @@ export type Access = {
 	readonly username: string | null;
 };
 
-const withoutEndSlash = (path: string): string => path.endsWith('/') ? withoutEndSlash(path.slice(0, -1)) : path;
+const trimTrailingSlashes = (path: string): string => path.endsWith('/') ? trimTrailingSlashes(path.slice(0, -1)) : path;
 
 /** An address without a scheme defaults to HTTP, as in client-go (`rest/url_utils.go`). */
-const serverAddress = (server: string): Result<string> => {
+const parseServerAddress = (server: string): Result<string> => {
 	const url = URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(server) ? server : `http://${server}`);
 	if (url === null) {
 		return fail('kubeconfig-invalid', `The server address "${server}" is not a valid URL.`, 'Use the form https://HOST:PORT.');
 	}
 
 	return url.protocol === 'https:' || url.protocol === 'http:'
-		? ok(`${url.protocol}//${url.host}${withoutEndSlash(url.pathname)}`)
+		? ok(`${url.protocol}//${url.host}${trimTrailingSlashes(url.pathname)}`)
 		: fail('kubeconfig-invalid', `The server address "${server}" starts with ${url.protocol}, but only https: and http: are supported.`, 'Use the form https://HOST:PORT.');
 };
 
@@ -31,14 +31,14 @@ const serverAddress = (server: string): Result<string> => {
  * Overriding the CA file or skip-verify replaces both kubeconfig settings. Overriding the server clears the
  * kubeconfig's TLS server name.
  */
-const overriddenCluster = (cluster: KubeconfigCluster, overrides: Overrides): KubeconfigCluster => ({
+const applyClusterOverrides = (cluster: KubeconfigCluster, overrides: KubeconfigOverrides): KubeconfigCluster => ({
 	...cluster,
 	server: overrides.server ?? cluster.server,
 	...(overrides.insecure || overrides.caFile !== null) && {insecure: overrides.insecure, caFile: overrides.caFile, caData: null},
 	...(overrides.tlsServerName !== null || overrides.server !== null) && {tlsServerName: overrides.tlsServerName},
 });
 
-const overriddenUser = (user: KubeconfigUser, overrides: Overrides): KubeconfigUser => ({
+const applyUserOverrides = (user: KubeconfigUser, overrides: KubeconfigOverrides): KubeconfigUser => ({
 	...user,
 	token: overrides.token ?? user.token,
 	impersonate: {
@@ -49,7 +49,7 @@ const overriddenUser = (user: KubeconfigUser, overrides: Overrides): KubeconfigU
 });
 
 /** Detects settings that client-go rejects before connecting, which would make Helm fail later. */
-const faultOf = ({user, cluster}: {readonly user: KubeconfigUser; readonly cluster: KubeconfigCluster}): string | null => {
+const findAccessConflict = ({user, cluster}: {readonly user: KubeconfigUser; readonly cluster: KubeconfigCluster}): string | null => {
 	const {impersonate} = user;
 	if (impersonate.user === null && (impersonate.uid !== null || impersonate.groups.length > 0 || Object.keys(impersonate.extra).length > 0)) {
 		return 'impersonating groups, a uid or extra fields requires impersonating a user';
@@ -71,49 +71,49 @@ const faultOf = ({user, cluster}: {readonly user: KubeconfigUser; readonly clust
 };
 
 /** Rejects settings that contradict each other. `subject` starts the message. */
-export const validateAccess = (access: Access, subject: string): Result<Access> => {
-	const fault = faultOf(access);
-	return fault === null ? ok(access) : fail('kubeconfig-invalid', `${subject} cannot be used: ${fault}.`, 'Correct the kubeconfig, --as and --as-group, or the HELM_KUBE… variables. Helm and kubectl also reject these settings.');
+export const validateAccess = (access: ClusterAccess, subject: string): Result<ClusterAccess> => {
+	const conflict = findAccessConflict(access);
+	return conflict === null ? ok(access) : fail('kubeconfig-invalid', `${subject} cannot be used: ${conflict}.`, 'Correct the kubeconfig, --as and --as-group, or the HELM_KUBE… variables. Helm and kubectl also reject these settings.');
 };
 
-const someOf = (names: Iterable<string>): string => {
-	const all = [...names].toSorted();
-	return all.length === 0 ? 'No contexts are defined.' : `Available contexts: ${all.slice(0, 12).join(', ')}${all.length > 12 ? `, and ${all.length - 12} more` : ''}.`;
+const formatAvailableContexts = (names: Iterable<string>): string => {
+	const sortedNames = [...names].toSorted();
+	return sortedNames.length === 0 ? 'No contexts are defined.' : `Available contexts: ${sortedNames.slice(0, 12).join(', ')}${sortedNames.length > 12 ? `, and ${sortedNames.length - 12} more` : ''}.`;
 };
 
 /**
  * Returns the selected context name, or null if none is selected. An unknown name is a `kubeconfig-invalid` error that
  * lists the available contexts.
  */
-export const chooseContext = (config: Kubeconfig, overrides: Overrides): Result<string | null> => {
+export const chooseContext = (config: Kubeconfig, overrides: KubeconfigOverrides): Result<string | null> => {
 	const name = overrides.context ?? config.currentContext;
 	if (name === null || config.contexts.has(name)) {
 		return ok(name);
 	}
 
 	return overrides.context === null
-		? fail('kubeconfig-invalid', `The kubeconfig's current-context "${name}" does not exist.`, `${someOf(config.contexts.keys())} Choose one with --context.`)
-		: fail('kubeconfig-invalid', `The kubeconfig has no context "${name}".`, someOf(config.contexts.keys()));
+		? fail('kubeconfig-invalid', `The kubeconfig's current-context "${name}" does not exist.`, `${formatAvailableContexts(config.contexts.keys())} Choose one with --context.`)
+		: fail('kubeconfig-invalid', `The kubeconfig has no context "${name}".`, formatAvailableContexts(config.contexts.keys()));
 };
 
 /**
  * Combines the context's cluster and user with the overrides.
  * Errors: `kubeconfig-invalid` for an undefined cluster or user, a missing server, or conflicting credentials.
  */
-export const resolveAccess = (config: Kubeconfig, contextName: string | null, overrides: Overrides): Result<Access> => {
+export const resolveAccess = (config: Kubeconfig, contextName: string | null, overrides: KubeconfigOverrides): Result<ClusterAccess> => {
 	const context = contextName === null ? null : config.contexts.get(contextName)!;
 	const {cluster: clusterName, user: username} = context ?? {cluster: null, user: null};
 	const baseUser = username === null ? undefined : config.users.get(username);
 	const baseCluster = clusterName === null ? undefined : config.clusters.get(clusterName);
-	const cluster = overriddenCluster(baseCluster ?? noCluster, overrides);
-	const wherein = contextName === null ? 'The connection' : `Context ${contextName}`;
+	const cluster = applyClusterOverrides(baseCluster ?? emptyKubeconfigCluster, overrides);
+	const subject = contextName === null ? 'The connection' : `Context ${contextName}`;
 	if (cluster.server === null) {
 		return fail('kubeconfig-invalid', clusterName !== null && baseCluster === undefined
 			? `Context ${contextName} refers to cluster "${clusterName}", which no kubeconfig defines.`
-			: `${wherein} has no server address.`, 'Correct the kubeconfig, or choose another context with --context.');
+			: `${subject} has no server address.`, 'Correct the kubeconfig, or choose another context with --context.');
 	}
 
-	const server = serverAddress(cluster.server);
+	const server = parseServerAddress(cluster.server);
 	if (!server.ok) {
 		return server;
 	}
@@ -123,5 +123,5 @@ export const resolveAccess = (config: Kubeconfig, contextName: string | null, ov
 		return fail('kubeconfig-invalid', `Context ${contextName} refers to user "${username}", which no kubeconfig defines.`, 'Correct the kubeconfig, or add the file that defines the user to KUBECONFIG.');
 	}
 
-	return validateAccess({server: server.value, cluster, user: overriddenUser(baseUser ?? noUser, overrides), username}, wherein);
+	return validateAccess({server: server.value, cluster, user: applyUserOverrides(baseUser ?? emptyKubeconfigUser, overrides), username}, subject);
 };

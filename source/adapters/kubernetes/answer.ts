@@ -1,7 +1,7 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 /** An API server response with any status code. */
-export type Answer = {
+export type ApiResponse = {
 	readonly status: number;
 	readonly contentType: string;
 	/**
@@ -15,7 +15,7 @@ export type Answer = {
  * Returns `server-error` if the body is not JSON, which means that a proxy or captive portal responded instead of the
  * API server.
  */
-export const parseAnswer = ({text, contentType}: Answer, server: string): Result<unknown> => {
+export const parseJsonResponse = ({text, contentType}: ApiResponse, server: string): Result<unknown> => {
 	try {
 		return ok(JSON.parse(text));
 	} catch {

@@ -1,37 +1,37 @@
 import pLimit from 'p-limit';
-import {liveObjectOf, type LiveObject} from '../../core/object/live-object.ts';
+import {parseLiveObjectMetadata, type LiveObjectMetadata} from '../../core/object/live-object.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Cluster} from '../../ports/cluster.ts';
-import {askRights} from './ask-rights.ts';
+import {fetchPermissions} from './ask-rights.ts';
 import type {Connection} from './connection.ts';
 import {dryRunApply} from './dry-run.ts';
 import {getJson} from './get-json.ts';
-import {createKinds, type Kinds} from './kinds.ts';
+import {createDiscoveryCache, type DiscoveryCache} from './kinds.ts';
 import {listObjects} from './list-objects.ts';
 import {isPathSegment} from './path-segment.ts';
-import type {KubernetesPlace} from './place.ts';
-import {podLog} from './pod-log.ts';
+import type {KubernetesTarget} from './place.ts';
+import {fetchPodLog} from './pod-log.ts';
 import {readObjects} from './read-objects.ts';
-import type {Asked} from './refusal.ts';
-import {askedAbout, objectPath, type Resource} from './resource.ts';
-import {whoAmI} from './who-am-i.ts';
+import type {ApiRequestInfo} from './refusal.ts';
+import {describeApiRequest, buildObjectPath, type ResourceCollection} from './resource.ts';
+import {fetchCurrentUsername} from './who-am-i.ts';
 
-const accept = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
+const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /**
  * The connection pool has two more sockets than this, reserved for listing release records. A request left waiting for
  * a socket would run into the idle timeout.
  */
-const atOnce = 10;
+const maxConcurrentRequests = 10;
 
 /** Returns null if the resource does not exist. */
-const lookAt = async (connection: Connection, path: string, asked: Asked, signal: AbortSignal): Promise<Result<LiveObject | null>> => {
-	const read = await getJson(connection, {path, accept, asked}, signal);
-	if (!read.ok) {
-		return read.problem.code === 'not-found' ? ok(null) : read;
+const fetchObjectMetadata = async (connection: Connection, path: string, requestInfo: ApiRequestInfo, signal: AbortSignal): Promise<Result<LiveObjectMetadata | null>> => {
+	const response = await getJson(connection, {path, accept: metadataAcceptHeader, asked: requestInfo}, signal);
+	if (!response.ok) {
+		return response.problem.code === 'not-found' ? ok(null) : response;
 	}
 
-	const object = liveObjectOf(read.value.value);
+	const object = parseLiveObjectMetadata(response.value.value);
 	return object === null ? fail('server-error', `The server at ${connection.server} returned a resource without metadata.`, 'Check the server address in the kubeconfig.') : ok(object);
 };
 
@@ -42,8 +42,8 @@ const lookAt = async (connection: Connection, path: string, asked: Asked, signal
  * that is not served has no resources, but an unavailable API group is a `server-error`. The discovery cache can be
  * shared with the resource writer.
  */
-export const createKubernetesCluster = (connection: Connection, place: Pick<KubernetesPlace, 'context' | 'server' | 'namespace'>, kinds: Kinds = createKinds(connection)): Cluster => {
-	const limit = pLimit(atOnce);
+export const createKubernetesCluster = (connection: Connection, location: Pick<KubernetesTarget, 'context' | 'server' | 'namespace'>, kinds: DiscoveryCache = createDiscoveryCache(connection)): Cluster => {
+	const limit = pLimit(maxConcurrentRequests);
 
 	return {
 		async identity(signal) {
@@ -54,25 +54,25 @@ export const createKubernetesCluster = (connection: Connection, place: Pick<Kube
 				return reloaded;
 			}
 
-			const {context, server, namespace} = place;
-			const system = await lookAt(connection, '/api/v1/namespaces/kube-system', {
+			const {context, server, namespace} = location;
+			const kubeSystem = await fetchObjectMetadata(connection, '/api/v1/namespaces/kube-system', {
 				verb: 'get',
 				resource: 'namespaces',
 				title: 'Namespace',
 				namespace: null,
 				name: 'kube-system',
 			}, signal);
-			return !system.ok && system.problem.code !== 'forbidden'
-				? system
+			return !kubeSystem.ok && kubeSystem.problem.code !== 'forbidden'
+				? kubeSystem
 				: ok({
 					context,
 					server,
 					namespace,
-					uid: system.ok ? system.value?.uid ?? null : null,
+					uid: kubeSystem.ok ? kubeSystem.value?.uid ?? null : null,
 				});
 		},
 		discover: kinds.discover,
-		async look(target, signal) {
+		async getMetadata(target, signal) {
 			const finder = await kinds.finder([target], signal);
 			if (!finder.ok) {
 				return finder;
@@ -83,16 +83,16 @@ export const createKubernetesCluster = (connection: Connection, place: Pick<Kube
 				return served.ok ? ok(null) : served;
 			}
 
-			const resource: Resource = {served: served.value, namespace: served.value.namespaced ? target.namespace ?? place.namespace : null};
+			const resource: ResourceCollection = {served: served.value, namespace: served.value.namespaced ? target.namespace ?? location.namespace : null};
 			return [target.name, resource.namespace ?? target.name].every(isPathSegment)
-				? lookAt(connection, objectPath(resource, target.name), askedAbout(resource, 'get', target.name), signal)
+				? fetchObjectMetadata(connection, buildObjectPath(resource, target.name), describeApiRequest(resource, 'get', target.name), signal)
 				: ok(null);
 		},
 		read: async (targets, signal) => readObjects({
 			connection,
 			kinds,
 			limit,
-			namespace: place.namespace,
+			namespace: location.namespace,
 		}, targets, signal),
 		async list(query, signal) {
 			const finder = await kinds.finder([query], signal);
@@ -110,9 +110,9 @@ export const createKubernetesCluster = (connection: Connection, place: Pick<Kube
 				? ok([])
 				: limit(async () => listObjects(connection, resource, query, signal));
 		},
-		dryRunApply: async (query, signal) => limit(async () => dryRunApply({connection, kinds, namespace: place.namespace}, query, signal)),
-		log: async (query, signal) => limit(async () => podLog(connection, query, signal)),
-		may: async (questions, signal) => askRights(connection, limit, questions, signal),
-		whoAmI: async signal => limit(async () => whoAmI(connection, signal)),
+		dryRunApply: async (query, signal) => limit(async () => dryRunApply({connection, kinds, namespace: location.namespace}, query, signal)),
+		log: async (query, signal) => limit(async () => fetchPodLog(connection, query, signal)),
+		checkAccess: async (questions, signal) => fetchPermissions(connection, limit, questions, signal),
+		whoAmI: async signal => limit(async () => fetchCurrentUsername(connection, signal)),
 	};
 };

@@ -1,9 +1,9 @@
 import type {Result} from '../../core/problem/problem.ts';
 import type {TerminalSharing} from '../../ports/session.ts';
-import type {Access} from './access.ts';
+import type {ClusterAccess} from './access.ts';
 
 /** A trace log entry for one HTTP request. It never contains headers, bodies or tokens. */
-export type Traced = {
+export type RequestTrace = {
 	readonly method: string;
 	readonly url: string;
 	/** Null if there was no response. */
@@ -14,15 +14,15 @@ export type Traced = {
 };
 
 export type ConnectOptions = {
-	readonly access: Access;
+	readonly access: ClusterAccess;
 	/** Resolves the same context again, to pick up renewed credentials. */
-	readonly reloadAccess?: () => Result<Access>;
+	readonly reloadAccess?: () => Result<ClusterAccess>;
 	readonly terminal?: TerminalSharing;
 	/** Idle timeout in milliseconds; 0 means no limit. */
 	readonly requestTimeout: number;
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	/** Called after every request. Null disables tracing. */
-	readonly onExchange: ((traced: Traced) => void) | null;
+	readonly onExchange: ((trace: RequestTrace) => void) | null;
 	/** Waits between retries. Null uses real timers. */
 	readonly sleep: ((milliseconds: number, signal: AbortSignal) => Promise<void>) | null;
 };

@@ -1,14 +1,14 @@
 import {setTimeout as wait} from 'node:timers/promises';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import type {Answer} from './answer.ts';
+import type {ApiResponse} from './answer.ts';
 import type {ConnectOptions} from './connect-options.ts';
-import type {Exchanged} from './exchange.ts';
+import type {HttpResult} from './exchange.ts';
 import {createLogin, type Login} from './login.ts';
-import {exchangeProblem, type Destination} from './network-problem.ts';
+import {createRequestError, type RequestDestination} from './network-problem.ts';
 import {chooseProxy} from './proxy.ts';
-import {retryDelay, writeDelay} from './retry.ts';
-import {createRoute} from './route.ts';
-import {createSender, type Asking} from './sender.ts';
+import {getReadRetryDelayMs, getWriteRetryDelayMs} from './retry.ts';
+import {createHttpTransport} from './route.ts';
+import {createRequestSender, type ApiRequest} from './sender.ts';
 
 /** The HTTP client for all requests to the API server. */
 export type Connection = {
@@ -23,12 +23,12 @@ export type Connection = {
 	 * Errors: `unreachable`, `timed-out`, `interrupted`, `server-error`, and `unauthorized` or `kubeconfig-invalid` for
 	 * unusable credentials.
 	 */
-	readonly get: (path: string, accept: string, signal: AbortSignal, onHeaders: (() => void) | null) => Promise<Result<Answer>>;
+	readonly get: (path: string, accept: string, signal: AbortSignal, onHeaders: (() => void) | null) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a server-side apply of the JSON in `text`, always with `dryRun=All`. It changes nothing, so retries and
 	 * errors are the same as for `get`.
 	 */
-	readonly dryRunApply: (path: string, query: Readonly<Record<string, string>>, text: string, signal: AbortSignal) => Promise<Result<Answer>>;
+	readonly dryRunApply: (path: string, query: Readonly<Record<string, string>>, text: string, signal: AbortSignal) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a write with a JSON body. It takes no abort signal because a sent write cannot be canceled.
 	 *
@@ -36,20 +36,20 @@ export type Connection = {
 	 * 401. Errors are the same as for `get`. After `unreachable`, `timed-out` or a 5xx status, the write may or may not
 	 * have been applied.
 	 */
-	readonly write: (writing: Writing) => Promise<Result<Answer>>;
+	readonly write: (request: ApiWriteRequest) => Promise<Result<ApiResponse>>;
 	/**
 	 * Submits a review of the current user's permissions or identity. The server does not store reviews. Errors are the
 	 * same as for `get`.
 	 */
-	readonly review: (kind: 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews' | 'selfsubjectreviews', text: string, signal: AbortSignal) => Promise<Result<Answer>>;
+	readonly review: (kind: 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews' | 'selfsubjectreviews', text: string, signal: AbortSignal) => Promise<Result<ApiResponse>>;
 	/** Closes all sockets. */
 	readonly close: () => void;
 };
 
 /** A write to one resource. `PATCH` bodies use JSON Patch. */
-export type Writing = {readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE'; readonly path: string; readonly text: string};
+export type ApiWriteRequest = {readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE'; readonly path: string; readonly text: string};
 
-const realSleep = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
+const sleepUnlessAborted = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
 	try {
 		await wait(milliseconds, undefined, {signal});
 	} catch {
@@ -57,16 +57,16 @@ const realSleep = async (milliseconds: number, signal: AbortSignal): Promise<voi
 	}
 };
 
-const never = new AbortController();
+const uncancelableRequest = new AbortController();
 
-const applyPatch = 'application/apply-patch+yaml';
+const applyPatchContentType = 'application/apply-patch+yaml';
 
 /** Server-side apply is only ever sent as a dry run, so it does not count as a write. */
-const isWrite = ({method, body}: Asking): boolean => method !== 'GET' && body?.type !== applyPatch;
+const isWriteRequest = ({method, body}: ApiRequest): boolean => method !== 'GET' && body?.type !== applyPatchContentType;
 
-const withoutCredentials = (proxy: URL | null): string | null => proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
+const redactProxyUrl = (proxy: URL | null): string | null => proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
 
-const answerOf = ({status, headers, body}: Exchanged & {readonly ok: true}): Answer => {
+const toApiResponse = ({status, headers, body}: HttpResult & {readonly ok: true}): ApiResponse => {
 	const date = Date.parse(headers.date ?? '');
 	return {
 		status,
@@ -79,21 +79,21 @@ const answerOf = ({status, headers, body}: Exchanged & {readonly ok: true}): Ans
 const maxRedirects = 10;
 
 /** The path to repeat a redirected request at; null if it must not be followed. Credentials never leave the server's origin. */
-const redirectPath = (exchanged: Exchanged, method: Asking['method'], from: URL): string | null => {
-	if (!exchanged.ok || exchanged.headers.location === undefined) {
+const getRedirectPath = (httpResult: HttpResult, method: ApiRequest['method'], from: URL): string | null => {
+	if (!httpResult.ok || httpResult.headers.location === undefined) {
 		return null;
 	}
 
-	const to = URL.parse(exchanged.headers.location, from.href);
+	const to = URL.parse(httpResult.headers.location, from.href);
 	// A redirect that dropped `dryRun=All` from the query would turn a dry run into a write.
-	const isSafe = method === 'GET' ? [301, 302, 303, 307, 308].includes(exchanged.status) : [307, 308].includes(exchanged.status) && to?.search === from.search;
+	const isSafe = method === 'GET' ? [301, 302, 303, 307, 308].includes(httpResult.status) : [307, 308].includes(httpResult.status) && to?.search === from.search;
 	return isSafe && to?.origin === from.origin ? `${to.pathname}${to.search}` : null;
 };
 
 /** A gateway rejects an expired client certificate during the TLS handshake, where the API server would answer 401. */
-const isCredentialRejected = (exchanged: Exchanged): boolean => exchanged.ok
-	? exchanged.status === 401
-	: exchanged.why === 'network' && /alert (?:bad certificate|certificate|unknown ca)/v.test(exchanged.error.message);
+const isCredentialRejected = (httpResult: HttpResult): boolean => httpResult.ok
+	? httpResult.status === 401
+	: httpResult.why === 'network' && /alert (?:bad certificate|certificate|unknown ca)/v.test(httpResult.error.message);
 
 /**
  * Creates the session's connection, with one `KubeConfig`, keep-alive agent and timeout. Sends no requests.
@@ -113,32 +113,32 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	}
 
 	const server = new URL(access.server);
-	const destination: Destination = {server: access.server, proxy: withoutCredentials(proxy.value), idle: requestTimeout};
-	const sender = createSender(options, createRoute(server, proxy.value, requestTimeout, access.cluster.tlsServerName), proxy.value);
-	const sleep = options.sleep ?? realSleep;
-	const ask = async (asking: Asking): Promise<Result<Answer>> => {
+	const destination: RequestDestination = {server: access.server, proxy: redactProxyUrl(proxy.value), idle: requestTimeout};
+	const sender = createRequestSender(options, createHttpTransport(server, proxy.value, requestTimeout, access.cluster.tlsServerName), proxy.value);
+	const sleep = options.sleep ?? sleepUnlessAborted;
+	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
 		let renewed = false;
 		let redirects = 0;
-		let path = `${server.pathname.replace(/\/$/v, '')}${asking.path}`;
+		let path = `${server.pathname.replace(/\/$/v, '')}${request.path}`;
 		for (let attempt = 1; ; attempt += 1) {
 			const state = login.value.current();
-			const sent = await sender.send({...asking, path}, state);
+			const sent = await sender.send({...request, path}, state);
 			if (!sent.ok) {
 				return sent;
 			}
 
-			const exchanged = sent.value;
-			const delay = isWrite(asking) ? writeDelay(exchanged, attempt - redirects) : retryDelay(exchanged, attempt - redirects);
-			const redirect = redirectPath(exchanged, asking.method, new URL(`${server.origin}${path}`));
+			const httpResult = sent.value;
+			const delay = isWriteRequest(request) ? getWriteRetryDelayMs(httpResult, attempt - redirects) : getReadRetryDelayMs(httpResult, attempt - redirects);
+			const redirect = getRedirectPath(httpResult, request.method, new URL(`${server.origin}${path}`));
 			if (redirect !== null && redirects < maxRedirects) {
 				path = redirect;
 				redirects += 1;
 			} else if (delay !== null) {
-				await sleep(delay, asking.signal);
-			} else if (isCredentialRejected(exchanged) && !renewed && login.value.renew(state)) {
+				await sleep(delay, request.signal);
+			} else if (isCredentialRejected(httpResult) && !renewed && login.value.renew(state)) {
 				renewed = true;
-			} else if (!sender.trustMachine(exchanged)) {
-				return exchanged.ok ? ok(answerOf(exchanged)) : {ok: false, problem: exchangeProblem(exchanged, destination)};
+			} else if (!sender.trustMachine(httpResult)) {
+				return httpResult.ok ? ok(toApiResponse(httpResult)) : {ok: false, problem: createRequestError(httpResult, destination)};
 			}
 		}
 	};
@@ -146,7 +146,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	return ok({
 		server: access.server,
 		login: login.value,
-		get: async (path, accept, signal, onHeaders) => ask({
+		get: async (path, accept, signal, onHeaders) => sendWithRetries({
 			method: 'GET',
 			path,
 			accept,
@@ -154,23 +154,23 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 			signal,
 			onHeaders,
 		}),
-		dryRunApply: async (path, query, text, signal) => ask({
+		dryRunApply: async (path, query, text, signal) => sendWithRetries({
 			method: 'PATCH',
 			path: `${path}?${new URLSearchParams({...query, dryRun: 'All'}).toString()}`,
 			accept: 'application/json',
-			body: {type: applyPatch, text},
+			body: {type: applyPatchContentType, text},
 			signal,
 			onHeaders: null,
 		}),
-		write: async ({method, path, text}) => ask({
+		write: async ({method, path, text}) => sendWithRetries({
 			method,
 			path,
 			accept: 'application/json',
 			body: {type: method === 'PATCH' ? 'application/json-patch+json' : 'application/json', text},
-			signal: never.signal,
+			signal: uncancelableRequest.signal,
 			onHeaders: null,
 		}),
-		review: async (kind, text, signal) => ask({
+		review: async (kind, text, signal) => sendWithRetries({
 			method: 'POST',
 			path: `/apis/${kind === 'selfsubjectreviews' ? 'authentication' : 'authorization'}.k8s.io/v1/${kind}`,
 			accept: 'application/json',

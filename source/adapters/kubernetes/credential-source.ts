@@ -2,15 +2,15 @@ import {readFileSync} from 'node:fs';
 import process from 'node:process';
 import {createInterface} from 'node:readline';
 import {isatty} from 'node:tty';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {Access} from './access.ts';
+import type {ClusterAccess} from './access.ts';
 import type {ConnectOptions} from './connect-options.ts';
 import type {Credential} from './exec-credential.ts';
-import {askExecPlugin} from './exec-plugin.ts';
-import {keepCredential} from './kept-credential.ts';
+import {fetchExecCredential} from './exec-plugin.ts';
+import {createCredentialCache} from './kept-credential.ts';
 import type {ExecPlugin} from './kubeconfig.ts';
-import {askOidc} from './oidc.ts';
+import {fetchOidcCredential} from './oidc.ts';
 
 /** Supplies credentials that can change during a session. */
 export type CredentialSource = {
@@ -25,14 +25,14 @@ export type CredentialSource = {
  * Reads the token file for every request, because the kubelet rotates it in a pod. Like client-go, falls back to the
  * inline token if the file is unreadable.
  */
-const tokenFileSource = (file: string, fallback: string | null): CredentialSource => ({
+const createTokenFileSource = (file: string, fallback: string | null): CredentialSource => ({
 	async get() {
 		let token: string | null;
 		try {
 			token = readFileSync(file, 'utf8').trim();
 		} catch (error) {
 			if (fallback === null) {
-				return fail('kubeconfig-invalid', `Cannot read the token file ${file}: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
+				return fail('kubeconfig-invalid', `Cannot read the token file ${file}: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again.');
 			}
 
 			token = fallback;
@@ -45,12 +45,12 @@ const tokenFileSource = (file: string, fallback: string | null): CredentialSourc
 	renew: () => true,
 });
 
-const keptSource = (ask: (signal: AbortSignal) => Promise<Result<Credential>>): CredentialSource => {
-	const kept = keepCredential(ask, Date.now);
+const createCachedCredentialSource = (fetchCredential: (signal: AbortSignal) => Promise<Result<Credential>>): CredentialSource => {
+	const cache = createCredentialCache(fetchCredential, Date.now);
 	return {
-		get: kept.get,
+		get: cache.get,
 		renew() {
-			kept.forget();
+			cache.forget();
 			return true;
 		},
 	};
@@ -58,7 +58,7 @@ const keptSource = (ask: (signal: AbortSignal) => Promise<Result<Credential>>): 
 
 /** Requests queued behind a failed or canceled login share its error for this long, instead of prompting one by one. */
 const failedLoginCooldownMs = 2000;
-const expiringWithinMs = 10 * 60_000;
+const credentialRenewalWindowMs = 10 * 60_000;
 const recentLoginMs = 60_000;
 
 const writeStderr = (text: string): void => {
@@ -74,33 +74,33 @@ const waitForEnter = async (signal: AbortSignal): Promise<void> => new Promise(r
 	});
 });
 
-const execSource = (access: Access, plugin: ExecPlugin, {environment, terminal}: ConnectOptions): CredentialSource => {
-	let last: {readonly result: Result<Credential>; readonly time: number} | null = null;
-	const source = keptSource(async signal => {
-		if (last?.result.ok === false && Date.now() - last.time < failedLoginCooldownMs) {
-			return last.result;
+const createExecCredentialSource = (access: ClusterAccess, plugin: ExecPlugin, {environment, terminal}: ConnectOptions): CredentialSource => {
+	let lastLogin: {readonly result: Result<Credential>; readonly time: number} | null = null;
+	const source = createCachedCredentialSource(async signal => {
+		if (lastLogin?.result.ok === false && Date.now() - lastLogin.time < failedLoginCooldownMs) {
+			return lastLogin.result;
 		}
 
-		const borrow = terminal?.borrow ?? null;
+		const borrowTerminal = terminal?.borrow ?? null;
 		// The UI covers the plugin's output when it resumes, so it needs a copy for the error message.
-		const stderr = borrow === null && isatty(2) ? 'inherit' : writeStderr;
+		const stderr = borrowTerminal === null && isatty(2) ? 'inherit' : writeStderr;
 		const login = async (): Promise<Result<Credential>> => {
-			const credential = await askExecPlugin(access, plugin, {environment, signal, terminal: {stdinIsTerminal: isatty(0), stderr}});
-			if (borrow !== null && isatty(0) && !credential.ok && credential.problem.code === 'unauthorized') {
+			const credential = await fetchExecCredential(access, plugin, {environment, signal, terminal: {stdinIsTerminal: isatty(0), stderr}});
+			if (borrowTerminal !== null && isatty(0) && !credential.ok && credential.problem.code === 'unauthorized') {
 				await waitForEnter(signal);
 			}
 
 			return credential;
 		};
 
-		const result = await (borrow === null ? login() : borrow(login));
-		last = signal.aborted ? null : {result, time: Date.now()};
+		const result = await (borrowTerminal === null ? login() : borrowTerminal(login));
+		lastLogin = signal.aborted ? null : {result, time: Date.now()};
 		return result;
 	});
 	return {
 		...source,
 		renewIfExpiring() {
-			if (last?.result.ok === true && Date.now() - last.time > recentLoginMs && (last.result.value.expires ?? Infinity) - Date.now() < expiringWithinMs) {
+			if (lastLogin?.result.ok === true && Date.now() - lastLogin.time > recentLoginMs && (lastLogin.result.value.expires ?? Infinity) - Date.now() < credentialRenewalWindowMs) {
 				source.renew();
 			}
 		},
@@ -112,14 +112,14 @@ const execSource = (access: Access, plugin: ExecPlugin, {environment, terminal}:
  *
  * A token, password or client certificate takes precedence over an exec plugin (`UpdateTransportConfig` in client-go).
  */
-export const credentialSource = (access: Access, options: ConnectOptions): Result<CredentialSource | null> => {
+export const createCredentialSource = (access: ClusterAccess, options: ConnectOptions): Result<CredentialSource | null> => {
 	const {user, server} = access;
 	if (server.startsWith('http:')) {
 		return ok(null);
 	}
 
 	if (user.tokenFile !== null) {
-		return ok(tokenFileSource(user.tokenFile, user.token));
+		return ok(createTokenFileSource(user.tokenFile, user.token));
 	}
 
 	if (user.token !== null || user.username !== null) {
@@ -128,7 +128,7 @@ export const credentialSource = (access: Access, options: ConnectOptions): Resul
 
 	const {exec, authProvider} = user;
 	if (exec !== null && user.certFile === null && user.certData === null) {
-		return ok(execSource(access, exec, options));
+		return ok(createExecCredentialSource(access, exec, options));
 	}
 
 	if (authProvider === null) {
@@ -136,7 +136,7 @@ export const credentialSource = (access: Access, options: ConnectOptions): Resul
 	}
 
 	return authProvider.name === 'oidc'
-		? ok(keptSource(async signal => askOidc(access.username ?? '', authProvider, {environment: options.environment, signal})))
+		? ok(createCachedCredentialSource(async signal => fetchOidcCredential(access.username ?? '', authProvider, {environment: options.environment, signal})))
 		: fail(
 			'kubeconfig-invalid',
 			`User ${access.username ?? ''} uses the auth-provider "${authProvider.name}", which kubectl and Helm no longer support (removed in Kubernetes 1.26).`,

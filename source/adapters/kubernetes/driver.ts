@@ -1,6 +1,6 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
-const drivers: Readonly<Record<string, 'secret' | 'configmap'>> = {
+const storageDriverAliases: Readonly<Record<string, 'secret' | 'configmap'>> = {
 	'': 'secret',
 	secret: 'secret',
 	secrets: 'secret',
@@ -15,25 +15,25 @@ const drivers: Readonly<Record<string, 'secret' | 'configmap'>> = {
  * with `driver-unsupported` for unknown drivers and for `sql` and `memory`, which store releases outside the cluster.
  */
 export const resolveDriver = (flag: string | null, environment: Readonly<Record<string, string | undefined>>): Result<'secret' | 'configmap'> => {
-	const named = flag ?? environment['HELM_DRIVER'] ?? '';
-	const by = flag === null ? 'HELM_DRIVER' : '--driver';
-	const driver = Object.hasOwn(drivers, named) && (flag === null || named !== '') ? drivers[named] : undefined;
+	const driverName = flag ?? environment['HELM_DRIVER'] ?? '';
+	const settingName = flag === null ? 'HELM_DRIVER' : '--driver';
+	const driver = Object.hasOwn(storageDriverAliases, driverName) && (flag === null || driverName !== '') ? storageDriverAliases[driverName] : undefined;
 	if (driver !== undefined) {
 		return ok(driver);
 	}
 
 	const hint = 'If the releases are in the cluster, pass --driver secret or --driver configmap.';
-	switch (named) {
+	switch (driverName) {
 		case 'sql': {
-			return fail('driver-unsupported', `${by} is sql: Helm keeps these releases in a PostgreSQL database, which helm-triage cannot read yet.`, hint);
+			return fail('driver-unsupported', `${settingName} is sql: Helm keeps these releases in a PostgreSQL database, which helm-triage cannot read yet.`, hint);
 		}
 
 		case 'memory': {
-			return fail('driver-unsupported', `${by} is memory: Helm keeps these releases in its own process, so there is nothing to read.`, hint);
+			return fail('driver-unsupported', `${settingName} is memory: Helm keeps these releases in its own process, so there is nothing to read.`, hint);
 		}
 
 		default: {
-			return fail('driver-unsupported', `${by} is "${named}", which is not a Helm storage driver. Helm accepts secret, secrets, configmap, configmaps, memory and sql.`, hint);
+			return fail('driver-unsupported', `${settingName} is "${driverName}", which is not a Helm storage driver. Helm accepts secret, secrets, configmap, configmaps, memory and sql.`, hint);
 		}
 	}
 };

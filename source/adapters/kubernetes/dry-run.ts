@@ -1,14 +1,14 @@
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
+import {isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import type {ApplyAnswer, DryRunQuery} from '../../ports/cluster.ts';
-import {applyRefusal} from './apply-refusal.ts';
+import type {DryRunApplyResult, DryRunQuery} from '../../ports/cluster.ts';
+import {parseApplyRejection} from './apply-refusal.ts';
 import type {Connection} from './connection.ts';
-import {objectIn} from './get-object.ts';
-import type {Kinds} from './kinds.ts';
+import {parseObjectResponse} from './get-object.ts';
+import type {DiscoveryCache} from './kinds.ts';
 import {isPathSegment} from './path-segment.ts';
-import {objectPath, type Resource} from './resource.ts';
+import {buildObjectPath, type ResourceCollection} from './resource.ts';
 
-const refused = (code: Extract<ApplyAnswer, {readonly kind: 'refused'}>['code'], message: string): Result<ApplyAnswer> => ok({
+const createApplyRejection = (code: Extract<DryRunApplyResult, {readonly kind: 'refused'}>['code'], message: string): Result<DryRunApplyResult> => ok({
 	kind: 'refused',
 	code,
 	message,
@@ -16,7 +16,7 @@ const refused = (code: Extract<ApplyAnswer, {readonly kind: 'refused'}>['code'],
 });
 
 /** `namespace` is the default for namespaced resources that do not specify one. */
-type DryRunWorld = {readonly connection: Connection; readonly kinds: Kinds; readonly namespace: string};
+type DryRunApplyContext = {readonly connection: Connection; readonly kinds: DiscoveryCache; readonly namespace: string};
 
 /**
  * Runs Helm's server-side apply of one resource as a dry run.
@@ -24,40 +24,40 @@ type DryRunWorld = {readonly connection: Connection; readonly kinds: Kinds; read
  * The request matches Helm 4.3.1's (`patchResourceServerSide` in `pkg/kube/client.go`): field manager `helm` and strict
  * field validation. As in Helm, a kind that is not served in the exact API version is rejected.
  */
-export const dryRunApply = async ({connection, kinds, namespace}: DryRunWorld, {object, force, manager}: DryRunQuery, signal: AbortSignal): Promise<Result<ApplyAnswer>> => {
+export const dryRunApply = async ({connection, kinds, namespace}: DryRunApplyContext, {object, force, manager}: DryRunQuery, signal: AbortSignal): Promise<Result<DryRunApplyResult>> => {
 	const value = isApiObject(object) ? object : {};
-	const metadata = objectAt(value, 'metadata');
-	const wanted = {apiVersion: textAt(value, 'apiVersion') ?? '', kind: textAt(value, 'kind') ?? ''};
-	const name = textAt(metadata, 'name') ?? '';
-	const finder = await kinds.finder([wanted], signal);
+	const metadata = getObjectField(value, 'metadata');
+	const typeMeta = {apiVersion: getStringField(value, 'apiVersion') ?? '', kind: getStringField(value, 'kind') ?? ''};
+	const name = getStringField(metadata, 'name') ?? '';
+	const finder = await kinds.finder([typeMeta], signal);
 	if (!finder.ok) {
 		return finder;
 	}
 
-	const found = finder.value(wanted);
+	const found = finder.value(typeMeta);
 	if (!found.ok) {
-		return refused('other', found.problem.message);
+		return createApplyRejection('other', found.problem.message);
 	}
 
-	if (found.value?.apiVersion !== wanted.apiVersion) {
-		return refused('not-found', `no matches for kind "${wanted.kind}" in version "${wanted.apiVersion}"`);
+	if (found.value?.apiVersion !== typeMeta.apiVersion) {
+		return createApplyRejection('not-found', `no matches for kind "${typeMeta.kind}" in version "${typeMeta.apiVersion}"`);
 	}
 
-	const resource: Resource = {served: found.value, namespace: found.value.namespaced ? textAt(metadata, 'namespace') ?? namespace : null};
+	const resource: ResourceCollection = {served: found.value, namespace: found.value.namespaced ? getStringField(metadata, 'namespace') ?? namespace : null};
 	if (![name, ...resource.namespace === null ? [] : [resource.namespace]].every(isPathSegment)) {
-		return refused('invalid', `invalid resource name "${name}" or namespace "${resource.namespace ?? ''}"`);
+		return createApplyRejection('invalid', `invalid resource name "${name}" or namespace "${resource.namespace ?? ''}"`);
 	}
 
-	const answered = await connection.dryRunApply(objectPath(resource, name), {fieldManager: manager, force: String(force), fieldValidation: 'Strict'}, JSON.stringify(object), signal);
-	if (!answered.ok) {
-		return answered;
+	const response = await connection.dryRunApply(buildObjectPath(resource, name), {fieldManager: manager, force: String(force), fieldValidation: 'Strict'}, JSON.stringify(object), signal);
+	if (!response.ok) {
+		return response;
 	}
 
-	const refusal = applyRefusal(answered.value);
-	if (refusal !== null) {
-		return ok(refusal);
+	const rejection = parseApplyRejection(response.value);
+	if (rejection !== null) {
+		return ok(rejection);
 	}
 
-	const applied = objectIn(answered.value, {resource, verb: 'patch', name}, connection.server);
+	const applied = parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server);
 	return applied.ok ? ok({kind: 'applied', value: applied.value}) : applied;
 };

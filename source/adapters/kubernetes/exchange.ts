@@ -3,11 +3,11 @@ import http, {type IncomingHttpHeaders, type IncomingMessage} from 'node:http';
 import https from 'node:https';
 import type {Readable} from 'node:stream';
 import zlib from 'node:zlib';
-import type {Route} from './route.ts';
+import type {HttpTransport} from './route.ts';
 
-type Exchange = {
+type HttpRequest = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
-	readonly route: Route;
+	readonly route: HttpTransport;
 	/** Path and query string, appended to `route.base`. */
 	readonly path: string;
 	readonly headers: http.OutgoingHttpHeaders;
@@ -24,16 +24,16 @@ type Exchange = {
 /**
  * The decompressed response, or the reason for failure. `reused` is true if the socket had served an earlier request.
  */
-export type Exchanged =
+export type HttpResult =
 	| {readonly ok: true; readonly status: number; readonly headers: IncomingHttpHeaders; readonly body: Buffer; readonly wireBytes: number}
 	| {readonly ok: false; readonly why: 'aborted' | 'idle' | 'too-big'}
 	| {readonly ok: false; readonly why: 'network'; readonly error: Error; readonly reused: boolean};
 
 /** Larger than any page of metadata or single resource, and within V8's limit on string length. */
-const maxAnswerBytes = 256 * 1024 * 1024;
+const maxResponseBytes = 256 * 1024 * 1024;
 
 /** Each chunk is a round trip to the thread pool and large lists are several megabytes, so use big chunks. */
-const piece = 256 * 1024;
+const gunzipChunkBytes = 256 * 1024;
 
 /** Client-go's limit for opening a connection, which applies whatever the request timeout is. */
 const dialTimeoutMs = 30_000;
@@ -41,14 +41,14 @@ const dialTimeoutMs = 30_000;
 /** About 25 days; Node fires a longer timer at once. */
 const maxTimerMs = (2 ** 31) - 1;
 
-const unpacked = (response: IncomingMessage): Readable => response.headers['content-encoding'] === 'gzip' ? response.pipe(zlib.createGunzip({chunkSize: piece})) : response;
+const decompressResponse = (response: IncomingMessage): Readable => response.headers['content-encoding'] === 'gzip' ? response.pipe(zlib.createGunzip({chunkSize: gunzipChunkBytes})) : response;
 
 /** Reads the response body, calling `resetIdleTimer` for every chunk and `finish` at the end. */
-const receive = (response: IncomingMessage, alive: () => void, finish: (outcome: Exchanged) => void): void => {
+const readResponseBody = (response: IncomingMessage, resetIdleTimer: () => void, finish: (outcome: HttpResult) => void): void => {
 	const chunks: Buffer[] = [];
 	let size = 0;
 	let wireBytes = 0;
-	const failed = (error: Error): void => {
+	const onError = (error: Error): void => {
 		finish({
 			ok: false,
 			why: 'network',
@@ -59,15 +59,15 @@ const receive = (response: IncomingMessage, alive: () => void, finish: (outcome:
 
 	response.on('data', (chunk: Buffer) => {
 		wireBytes += chunk.length;
-		alive();
+		resetIdleTimer();
 	});
-	response.on('error', failed);
-	const stream = unpacked(response);
-	stream.on('error', failed);
+	response.on('error', onError);
+	const stream = decompressResponse(response);
+	stream.on('error', onError);
 	stream.on('data', (chunk: Buffer) => {
 		size += chunk.length;
 		chunks.push(chunk);
-		if (size > maxAnswerBytes) {
+		if (size > maxResponseBytes) {
 			finish({ok: false, why: 'too-big'});
 		}
 	});
@@ -87,7 +87,7 @@ const receive = (response: IncomingMessage, alive: () => void, finish: (outcome:
  *
  * The timeout restarts whenever data arrives, so a long list over a slow link succeeds and a stalled server fails.
  */
-export const exchange = async ({method, route, path, headers, options, body, idle, signal, onHeaders}: Exchange): Promise<Exchanged> => new Promise(resolve => {
+export const sendHttpRequest = async ({method, route, path, headers, options, body, idle: idleTimeoutMs, signal, onHeaders}: HttpRequest): Promise<HttpResult> => new Promise(resolve => {
 	if (signal.aborted) {
 		resolve({ok: false, why: 'aborted'});
 		return;
@@ -118,7 +118,7 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 	}
 
 	let dialTimer: NodeJS.Timeout | undefined;
-	const finish = (outcome: Exchanged): void => {
+	const finish = (outcome: HttpResult): void => {
 		clearTimeout(dialTimer);
 		clearTimeout(timer);
 		signal.removeEventListener('abort', abort);
@@ -136,45 +136,45 @@ export const exchange = async ({method, route, path, headers, options, body, idl
 	// Without a limit the timer still runs, since it keeps the process alive while a proxy tunnel opens.
 	const timer = setTimeout(() => {
 		finish({ok: false, why: 'idle'});
-	}, idle === 0 ? maxTimerMs : Math.min(idle, maxTimerMs));
-	const alive = (): void => {
+	}, idleTimeoutMs === 0 ? maxTimerMs : Math.min(idleTimeoutMs, maxTimerMs));
+	const resetIdleTimer = (): void => {
 		clearTimeout(dialTimer);
 		timer.refresh();
 	};
 
 	signal.addEventListener('abort', abort);
-	let isKept = false;
+	let isSocketReused = false;
 	request.on('error', error => {
 		finish({
 			ok: false,
 			why: 'network',
 			error,
-			reused: isKept,
+			reused: isSocketReused,
 		});
 	});
 	request.once('socket', socket => {
 		// On a reused socket, connect listeners would never fire and would leak. Node sets `reusedSocket` only for idle
 		// sockets, not for one passed directly to a queued request.
-		const isSecuring = 'secureConnecting' in socket && socket.secureConnecting === true;
-		isKept = request.reusedSocket || (!socket.connecting && !isSecuring);
+		const isHandshaking = 'secureConnecting' in socket && socket.secureConnecting === true;
+		isSocketReused = request.reusedSocket || (!socket.connecting && !isHandshaking);
 		if (socket.connecting) {
 			dialTimer = setTimeout(() => {
 				request.destroy(Object.assign(new Error('connection timed out'), {code: 'ETIMEDOUT'}));
 			}, dialTimeoutMs).unref();
-			socket.once('connect', alive);
+			socket.once('connect', resetIdleTimer);
 		}
 
-		if (isSecuring) {
-			socket.once('secureConnect', alive);
+		if (isHandshaking) {
+			socket.once('secureConnect', resetIdleTimer);
 		}
 	});
 	request.once('response', response => {
-		alive();
+		resetIdleTimer();
 		if (response.statusCode === 200) {
 			onHeaders?.();
 		}
 
-		receive(response, alive, finish);
+		readResponseBody(response, resetIdleTimer, finish);
 	});
 	request.end(body ?? undefined);
 });

@@ -1,4 +1,4 @@
-import {readYaml} from '../../core/manifest/read-yaml.ts';
+import {parseHelmYaml} from '../../core/manifest/read-yaml.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 /** A bearer token, a client certificate, or both. */
@@ -12,7 +12,7 @@ export type Credential = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const textOf = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
+const toNonEmptyString = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
 
 /**
  * Parses the `ExecCredential` that a credential plugin printed.
@@ -21,35 +21,35 @@ const textOf = (value: unknown): string | null => typeof value === 'string' && v
  * or a certificate and key. Otherwise fails with `unauthorized` and a clause for the caller to append to its own
  * message.
  */
-export const readExecCredential = (output: string, apiVersion: string): Result<Credential> => {
+export const parseExecCredential = (output: string, apiVersion: string): Result<Credential> => {
 	if (output.trim() === '') {
 		return fail('unauthorized', 'it printed nothing');
 	}
 
-	let printed: Fields | null;
+	let execCredential: Fields | null;
 	try {
-		printed = JSON.parse(output) as Fields | null;
+		execCredential = JSON.parse(output) as Fields | null;
 	} catch {
-		const read = readYaml(output);
-		if (!read.ok) {
+		const parsed = parseHelmYaml(output);
+		if (!parsed.ok) {
 			return fail('unauthorized', 'its output is neither JSON nor YAML');
 		}
 
-		printed = read.value as Fields | null;
+		execCredential = parsed.value as Fields | null;
 	}
 
-	if (printed?.['kind'] !== 'ExecCredential') {
+	if (execCredential?.['kind'] !== 'ExecCredential') {
 		return fail('unauthorized', 'its output is not an ExecCredential');
 	}
 
-	if (printed['apiVersion'] !== apiVersion) {
-		return fail('unauthorized', `it returned apiVersion ${String(printed['apiVersion'])}, but the kubeconfig specifies ${apiVersion}`);
+	if (execCredential['apiVersion'] !== apiVersion) {
+		return fail('unauthorized', `it returned apiVersion ${String(execCredential['apiVersion'])}, but the kubeconfig specifies ${apiVersion}`);
 	}
 
-	const status = (printed['status'] ?? {}) as Fields;
-	const token = textOf(status['token']);
-	const cert = textOf(status['clientCertificateData']);
-	const key = textOf(status['clientKeyData']);
+	const status = (execCredential['status'] ?? {}) as Fields;
+	const token = toNonEmptyString(status['token']);
+	const cert = toNonEmptyString(status['clientCertificateData']);
+	const key = toNonEmptyString(status['clientKeyData']);
 	if ((cert === null) !== (key === null)) {
 		return fail('unauthorized', 'it printed a certificate or a key, not both');
 	}
@@ -58,6 +58,6 @@ export const readExecCredential = (output: string, apiVersion: string): Result<C
 		return fail('unauthorized', 'it printed neither a token nor a certificate');
 	}
 
-	const expires = Date.parse(textOf(status['expirationTimestamp']) ?? '');
+	const expires = Date.parse(toNonEmptyString(status['expirationTimestamp']) ?? '');
 	return ok({token, certificate: cert === null || key === null ? null : {cert, key}, expires: Number.isNaN(expires) ? null : expires});
 };

@@ -1,22 +1,22 @@
 import {Buffer} from 'node:buffer';
 import {readFileSync} from 'node:fs';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
 import {fail, type Result} from '../../core/problem/problem.ts';
-import type {Access} from './access.ts';
-import {readExecCredential, type Credential} from './exec-credential.ts';
+import type {ClusterAccess} from './access.ts';
+import {parseExecCredential, type Credential} from './exec-credential.ts';
 import type {ExecPlugin, KubeconfigCluster} from './kubeconfig.ts';
-import {runPlugin, type PluginRun, type PluginTerminal} from './run-plugin.ts';
+import {runCredentialPlugin, type PluginRunResult, type PluginTerminal} from './run-plugin.ts';
 
-const apiVersions: ReadonlySet<string> = new Set(['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1']);
+const supportedExecApiVersions: ReadonlySet<string> = new Set(['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1']);
 
-const authorityData = (cluster: KubeconfigCluster): string | null => cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
+const readClusterCaData = (cluster: KubeconfigCluster): string | null => cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
 
 /**
  * Builds `KUBERNETES_EXEC_INFO`, with cluster details if `provideClusterInfo` is set. The keys follow `ExecCredential`
  * in client-go 0.37.2.
  */
-const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Access, interactive: boolean): string => {
-	const authority = plugin.provideClusterInfo ? authorityData(cluster) : null;
+const buildExecInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: ClusterAccess, interactive: boolean): string => {
+	const caData = plugin.provideClusterInfo ? readClusterCaData(cluster) : null;
 	return JSON.stringify({
 		kind: 'ExecCredential',
 		apiVersion,
@@ -26,7 +26,7 @@ const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Acc
 					server,
 					...cluster.tlsServerName !== null && {'tls-server-name': cluster.tlsServerName},
 					...cluster.insecure && {'insecure-skip-tls-verify': true},
-					...authority !== null && {'certificate-authority-data': authority},
+					...caData !== null && {'certificate-authority-data': caData},
 					...cluster.proxyUrl !== null && {'proxy-url': cluster.proxyUrl},
 					...cluster.disableCompression && {'disable-compression': true},
 					...cluster.execConfig !== null && {config: cluster.execConfig},
@@ -37,9 +37,9 @@ const execInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: Acc
 	});
 };
 
-const signIn = 'Follow the plugin\'s instructions to sign in, then try again.';
+const pluginSignInHint = 'Follow the plugin\'s instructions to sign in, then try again.';
 
-const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly code: 0}>, command: string, plugin: ExecPlugin): ReturnType<typeof fail> => {
+const createPluginError = (run: Exclude<PluginRunResult, {readonly end: 'exited'; readonly code: 0}>, command: string, plugin: ExecPlugin): ReturnType<typeof fail> => {
 	switch (run.end) {
 		case 'aborted': {
 			return fail('interrupted', `The credential plugin ${command} was interrupted.`);
@@ -52,14 +52,14 @@ const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly
 		case 'not-started': {
 			return fail(
 				'kubeconfig-invalid',
-				`Cannot start the kubeconfig's credential plugin ${command}: ${fileErrorWords(run.error)}.`,
+				`Cannot start the kubeconfig's credential plugin ${command}: ${describeFileError(run.error)}.`,
 				plugin.installHint ?? 'Install it, or correct the command in the kubeconfig.',
 			);
 		}
 
 		case 'exited': {
-			const said = run.stderr.trim();
-			return fail('unauthorized', `The credential plugin ${command} failed (${run.code === null ? `terminated by ${run.signal}` : `exit code ${run.code}`})${said === '' ? '.' : `: ${said}`}`, signIn);
+			const stderr = run.stderr.trim();
+			return fail('unauthorized', `The credential plugin ${command} failed (${run.code === null ? `terminated by ${run.signal}` : `exit code ${run.code}`})${stderr === '' ? '.' : `: ${stderr}`}`, pluginSignInHint);
 		}
 	}
 };
@@ -73,7 +73,7 @@ const pluginFailure = (run: Exclude<PluginRun, {readonly end: 'exited'; readonly
  * Errors: `kubeconfig-invalid` (missing program, unsupported version, or no terminal when one is required),
  * `unauthorized` (the plugin failed or returned no credential), `interrupted`.
  */
-export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environment, terminal, signal}: {
+export const fetchExecCredential = async (access: ClusterAccess, plugin: ExecPlugin, {environment, terminal, signal}: {
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	readonly terminal: PluginTerminal;
 	readonly signal: AbortSignal;
@@ -83,7 +83,7 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 		return fail('kubeconfig-invalid', `The credential plugin of user ${access.username ?? ''} has no command.`, 'Correct the kubeconfig.');
 	}
 
-	if (apiVersion === null || !apiVersions.has(apiVersion)) {
+	if (apiVersion === null || !supportedExecApiVersions.has(apiVersion)) {
 		return fail(
 			'kubeconfig-invalid',
 			`The credential plugin ${command} is configured with ${apiVersion === null ? 'no apiVersion' : `apiVersion ${apiVersion}`}, which kubectl also rejects.`,
@@ -107,12 +107,12 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 
 	let info: string;
 	try {
-		info = execInfo(apiVersion, plugin, access, interactive);
+		info = buildExecInfo(apiVersion, plugin, access, interactive);
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read the certificate authority ${access.cluster.caFile}: ${fileErrorWords(error)}.`, 'Correct the kubeconfig.');
+		return fail('kubeconfig-invalid', `Cannot read the certificate authority ${access.cluster.caFile}: ${describeFileError(error)}.`, 'Correct the kubeconfig.');
 	}
 
-	const run = await runPlugin({
+	const run = await runCredentialPlugin({
 		command,
 		args: plugin.args,
 		environment: {...environment, ...Object.fromEntries(plugin.env.map(({name, value}) => [name, value])), KUBERNETES_EXEC_INFO: info},
@@ -121,9 +121,9 @@ export const askExecPlugin = async (access: Access, plugin: ExecPlugin, {environ
 		signal,
 	});
 	if (run.end !== 'exited' || run.code !== 0) {
-		return pluginFailure(run, command, plugin);
+		return createPluginError(run, command, plugin);
 	}
 
-	const credential = readExecCredential(run.stdout, apiVersion);
-	return credential.ok ? credential : fail('unauthorized', `The credential plugin ${command} returned no credential: ${credential.problem.message}.`, signIn);
+	const credential = parseExecCredential(run.stdout, apiVersion);
+	return credential.ok ? credential : fail('unauthorized', `The credential plugin ${command} returned no credential: ${credential.problem.message}.`, pluginSignInHint);
 };

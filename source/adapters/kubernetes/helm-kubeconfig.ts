@@ -1,27 +1,27 @@
 /** Describes the session's connection as a kubeconfig, so that Helm never reads the user's own. */
 import {Buffer} from 'node:buffer';
 import process from 'node:process';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {HelmKubeconfig} from '../../ports/helm-runner.ts';
-import type {Access} from './access.ts';
+import type {ClusterAccess} from './access.ts';
 import type {Credential} from './exec-credential.ts';
 import {parseKubeconfig, type AuthProvider, type ExecPlugin} from './kubeconfig.ts';
 import {readPem, type LoginState} from './login.ts';
-import {keepTokens} from './oidc-store.ts';
-import {storedNow} from './oidc.ts';
+import {saveOidcTokens} from './oidc-store.ts';
+import {reloadOidcConfig} from './oidc.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const entryName = 'helm-triage';
+const kubeconfigEntryName = 'helm-triage';
 
 /**
 Helm's credential plugin: prints our credential while it is valid, and runs the user's plugin after that.
 
 The user's plugin alone would fail if it prompts, since Helm has no terminal. A fixed token alone could expire in the middle of a rollback.
 */
-const cachingPlugin = `
+const cachingPluginScript = `
 const {HELM_TRIAGE_CREDENTIAL: credential, ...env} = process.env;
 if (Date.now() < Date.parse(JSON.parse(credential).status.expirationTimestamp)) {
 	console.log(credential);
@@ -31,7 +31,7 @@ if (Date.now() < Date.parse(JSON.parse(credential).status.expirationTimestamp)) 
 	process.exitCode = status ?? 1;
 }`;
 
-const execUser = (plugin: ExecPlugin, {token, certificate, expires}: Credential, environment: Environment): Fields => {
+const buildExecUserEntry = (plugin: ExecPlugin, {token, certificate, expires}: Credential, environment: Environment): Fields => {
 	// A credential that arrives expired (clock skew) is still the one that our own requests use.
 	if (expires === null || expires <= Date.now()) {
 		return {token, ...certificate !== null && {'client-certificate-data': Buffer.from(certificate.cert).toString('base64'), 'client-key-data': Buffer.from(certificate.key).toString('base64')}};
@@ -45,7 +45,7 @@ const execUser = (plugin: ExecPlugin, {token, certificate, expires}: Credential,
 			provideClusterInfo,
 			interactiveMode: 'Never',
 			command: process.execPath,
-			args: ['--eval', cachingPlugin, '--', plugin.command, ...plugin.args],
+			args: ['--eval', cachingPluginScript, '--', plugin.command, ...plugin.args],
 			env: [
 				{name: 'KUBECONFIG', value: environment['KUBECONFIG'] ?? ''},
 				...plugin.env,
@@ -55,9 +55,9 @@ const execUser = (plugin: ExecPlugin, {token, certificate, expires}: Credential,
 	};
 };
 
-const userEntry = ({user}: Access, credential: Credential | null, oidc: AuthProvider | null, environment: Environment): Fields => {
+const buildUserEntry = ({user}: ClusterAccess, credential: Credential | null, oidc: AuthProvider | null, environment: Environment): Fields => {
 	if (credential !== null && user.exec !== null && user.tokenFile === null) {
-		return execUser(user.exec, credential, environment);
+		return buildExecUserEntry(user.exec, credential, environment);
 	}
 
 	return {
@@ -69,7 +69,7 @@ const userEntry = ({user}: Access, credential: Credential | null, oidc: AuthProv
 	};
 };
 
-const clusterEntry = ({server, cluster}: Access): Fields => ({
+const buildClusterEntry = ({server, cluster}: ClusterAccess): Fields => ({
 	server,
 	'certificate-authority-data': readPem(cluster.caData, cluster.caFile),
 	'insecure-skip-tls-verify': cluster.insecure,
@@ -82,10 +82,10 @@ const clusterEntry = ({server, cluster}: Access): Fields => ({
 /** Helm stores refreshed OIDC tokens in its own kubeconfig. Losing a single-use refresh token would sign the user out. */
 const saveRefreshedTokens = ({file, config}: AuthProvider, text: string): void => {
 	const parsed = parseKubeconfig(text);
-	const refreshed = parsed.ok ? parsed.value.users.get(entryName)?.authProvider?.config : undefined;
+	const refreshed = parsed.ok ? parsed.value.users.get(kubeconfigEntryName)?.authProvider?.config : undefined;
 	const {'id-token': idToken, 'refresh-token': refreshToken} = refreshed ?? {};
 	if (file !== null && idToken !== undefined && refreshToken !== undefined && idToken !== config['id-token']) {
-		keepTokens(file, config, {idToken, refreshToken});
+		saveOidcTokens(file, config, {idToken, refreshToken});
 	}
 };
 
@@ -100,10 +100,10 @@ export const createHelmKubeconfig = async ({access, source}: LoginState, context
 	const {authProvider, tokenFile, impersonate} = access.user;
 	const oidc = authProvider === null || credential.value === null || tokenFile !== null
 		? null
-		: {...authProvider, config: {...storedNow(access.username ?? '', authProvider), 'id-token': credential.value.token ?? ''}};
+		: {...authProvider, config: {...reloadOidcConfig(access.username ?? '', authProvider), 'id-token': credential.value.token ?? ''}};
 	try {
 		const user = {
-			...access.server.startsWith('https:') && userEntry(access, credential.value, oidc, environment),
+			...access.server.startsWith('https:') && buildUserEntry(access, credential.value, oidc, environment),
 			as: impersonate.user,
 			'as-uid': impersonate.uid,
 			'as-groups': impersonate.groups,
@@ -113,10 +113,10 @@ export const createHelmKubeconfig = async ({access, source}: LoginState, context
 			text: JSON.stringify({
 				apiVersion: 'v1',
 				kind: 'Config',
-				clusters: [{name: entryName, cluster: clusterEntry(access)}],
-				users: [{name: entryName, user}],
-				contexts: [{name: context ?? entryName, context: {cluster: entryName, user: entryName}}],
-				'current-context': context ?? entryName,
+				clusters: [{name: kubeconfigEntryName, cluster: buildClusterEntry(access)}],
+				users: [{name: kubeconfigEntryName, user}],
+				contexts: [{name: context ?? kubeconfigEntryName, context: {cluster: kubeconfigEntryName, user: kubeconfigEntryName}}],
+				'current-context': context ?? kubeconfigEntryName,
 			}),
 			onRewritten(text) {
 				if (oidc !== null) {
@@ -125,6 +125,6 @@ export const createHelmKubeconfig = async ({access, source}: LoginState, context
 			},
 		});
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read a certificate or key that the kubeconfig names: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again. Helm was not started.');
+		return fail('kubeconfig-invalid', `Cannot read a certificate or key that the kubeconfig names: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again. Helm was not started.');
 	}
 };

@@ -1,10 +1,10 @@
-import type {Overrides} from './overrides.ts';
+import type {KubeconfigOverrides} from './overrides.ts';
 
 /**
  * Points Helm at the session's cluster. The flags are for printed commands; Helm subprocesses get the environment and a
  * private kubeconfig instead.
  */
-export type HelmPin = {
+export type HelmConnectionSettings = {
 	/** Flags in `--name=value` form. Excludes the token and the namespace, which each command sets itself. */
 	readonly arguments: readonly string[];
 	/**
@@ -15,9 +15,9 @@ export type HelmPin = {
 };
 
 /** `kubeconfigFlag` is set if the user passed `--kubeconfig`, so that printed commands also work in another shell. */
-type HelmPinInput = {
+type HelmConnectionInput = {
 	readonly environment: Readonly<Record<string, string | undefined>>;
-	readonly overrides: Overrides;
+	readonly overrides: KubeconfigOverrides;
 	readonly context: string | null;
 	readonly driver: 'secret' | 'configmap';
 	readonly kubeconfigFlag: string | null;
@@ -27,13 +27,13 @@ type HelmPinInput = {
 };
 
 // With `KUBERNETES_SERVICE_HOST`, client-go replaces a server of http://localhost:8080 with the pod's own cluster.
-const choosesCluster = (name: string): boolean => name.startsWith('HELM_KUBE') || ['HELM_NAMESPACE', 'KUBECONFIG', 'KUBERNETES_SERVICE_HOST'].includes(name);
+const isClusterSelectionVariable = (name: string): boolean => name.startsWith('HELM_KUBE') || ['HELM_NAMESPACE', 'KUBECONFIG', 'KUBERNETES_SERVICE_HOST'].includes(name);
 
 /**
  * Removes every variable that selects a cluster, because `HELM_KUBEAPISERVER` overrides even `--kube-context` (verified
  * on Helm 3.22.0 and 4.3.1).
  */
-export const pinHelm = ({environment, overrides, context, driver, kubeconfigFlag, kubeconfigFiles, listDelimiter}: HelmPinInput): HelmPin => ({
+export const buildHelmConnectionSettings = ({environment, overrides, context, driver, kubeconfigFlag, kubeconfigFiles, listDelimiter}: HelmConnectionInput): HelmConnectionSettings => ({
 	arguments: [
 		...kubeconfigFlag === null ? [] : [`--kubeconfig=${kubeconfigFlag}`],
 		...context === null ? [] : [`--kube-context=${context}`],
@@ -45,7 +45,7 @@ export const pinHelm = ({environment, overrides, context, driver, kubeconfigFlag
 		...overrides.tlsServerName === null ? [] : [`--kube-tls-server-name=${overrides.tlsServerName}`],
 	],
 	environment: {
-		...Object.fromEntries(Object.entries(environment).filter((entry): entry is [string, string] => entry[1] !== undefined && !choosesCluster(entry[0]))),
+		...Object.fromEntries(Object.entries(environment).filter((entry): entry is [string, string] => entry[1] !== undefined && !isClusterSelectionVariable(entry[0]))),
 		...kubeconfigFiles.length > 0 && {KUBECONFIG: kubeconfigFiles.join(listDelimiter)},
 		...overrides.token !== null && {HELM_KUBETOKEN: overrides.token},
 		HELM_DRIVER: driver,

@@ -1,8 +1,8 @@
 import {existsSync, readFileSync, statSync} from 'node:fs';
 import path from 'node:path';
-import type {Access} from './access.ts';
-import {noCluster, noUser} from './kubeconfig.ts';
-import type {Overrides} from './overrides.ts';
+import type {ClusterAccess} from './access.ts';
+import {emptyKubeconfigCluster, emptyKubeconfigUser} from './kubeconfig.ts';
+import type {KubeconfigOverrides} from './overrides.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -17,20 +17,20 @@ const isFile = (file: string): boolean => {
 };
 
 /** Detects a pod with a service account, as client-go does (`Possible` in `tools/clientcmd/client_config.go`). */
-export const inClusterPossible = (environment: Environment, folder: string): boolean => (environment['KUBERNETES_SERVICE_HOST'] ?? '') !== ''
+export const isRunningInCluster = (environment: Environment, folder: string): boolean => (environment['KUBERNETES_SERVICE_HOST'] ?? '') !== ''
 	&& (environment['KUBERNETES_SERVICE_PORT'] ?? '') !== ''
 	&& isFile(path.join(folder, 'token'));
 
 /** Reads `POD_NAMESPACE`, falling back to the service account's namespace file. Returns null if neither is set. */
-export const inClusterNamespace = (environment: Environment, folder: string): string | null => {
-	const named = environment['POD_NAMESPACE'] ?? '';
-	if (named !== '') {
-		return named;
+export const readInClusterNamespace = (environment: Environment, folder: string): string | null => {
+	const fromEnvironment = environment['POD_NAMESPACE'] ?? '';
+	if (fromEnvironment !== '') {
+		return fromEnvironment;
 	}
 
 	try {
-		const written = readFileSync(path.join(folder, 'namespace'), 'utf8').trim();
-		return written === '' ? null : written;
+		const fromFile = readFileSync(path.join(folder, 'namespace'), 'utf8').trim();
+		return fromFile === '' ? null : fromFile;
 	} catch {
 		return null;
 	}
@@ -39,14 +39,14 @@ export const inClusterNamespace = (environment: Environment, folder: string): st
 /**
  * Builds connection settings from the pod's service account. Only the token, CA file and impersonation overrides apply.
  */
-export const inClusterAccess = (environment: Environment, folder: string, overrides: Overrides): Access => {
+export const buildInClusterAccess = (environment: Environment, folder: string, overrides: KubeconfigOverrides): ClusterAccess => {
 	const host = environment['KUBERNETES_SERVICE_HOST']!;
 	const server = `https://${host.includes(':') ? `[${host}]` : host}:${environment['KUBERNETES_SERVICE_PORT']!}`;
 	const caFile = path.join(folder, 'ca.crt');
 	return {
 		server,
-		cluster: {...noCluster, server, caFile: overrides.caFile ?? (existsSync(caFile) ? caFile : null)},
-		user: {...noUser, token: overrides.token, tokenFile: overrides.token === null ? path.join(folder, 'token') : null, impersonate: {...noUser.impersonate, user: overrides.asUser, groups: overrides.asGroups}},
+		cluster: {...emptyKubeconfigCluster, server, caFile: overrides.caFile ?? (existsSync(caFile) ? caFile : null)},
+		user: {...emptyKubeconfigUser, token: overrides.token, tokenFile: overrides.token === null ? path.join(folder, 'token') : null, impersonate: {...emptyKubeconfigUser.impersonate, user: overrides.asUser, groups: overrides.asGroups}},
 		username: null,
 	};
 };

@@ -1,7 +1,7 @@
-import {compareVersions} from '../../core/object/compare-versions.ts';
+import {compareResourceVersions} from '../../core/object/compare-versions.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
 
-const keyOf = (object: StoredObject): string => object.uid ?? `${object.namespace}/${object.name}`;
+const getStoredObjectKey = (object: StoredObject): string => object.uid ?? `${object.namespace}/${object.name}`;
 
 /**
  * Merges two consecutive lists of release records. A record whose status changed between the reads appears in both; the
@@ -10,15 +10,15 @@ const keyOf = (object: StoredObject): string => object.uid ?? `${object.namespac
  * If the resourceVersions are not comparable, the second list wins. Only the first list is indexed because it is
  * usually much shorter.
  */
-export const joinLists = (first: readonly StoredObject[], second: readonly StoredObject[]): readonly StoredObject[] => {
+export const mergeRecordLists = (first: readonly StoredObject[], second: readonly StoredObject[]): readonly StoredObject[] => {
 	const joined = [...first];
-	const places = new Map(first.map((object, place) => [keyOf(object), place]));
+	const indexByKey = new Map(first.map((object, index) => [getStoredObjectKey(object), index]));
 	for (const object of second) {
-		const place = places.get(keyOf(object));
-		if (place === undefined) {
+		const index = indexByKey.get(getStoredObjectKey(object));
+		if (index === undefined) {
 			joined.push(object);
-		} else if ((compareVersions(object.resourceVersion, joined[place]!.resourceVersion) ?? 0) >= 0) {
-			joined[place] = object;
+		} else if ((compareResourceVersions(object.resourceVersion, joined[index]!.resourceVersion) ?? 0) >= 0) {
+			joined[index] = object;
 		}
 	}
 

@@ -1,52 +1,52 @@
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Credential} from './exec-credential.ts';
 
-export type KeptCredential = {
+export type CredentialCache = {
 	/** Returns the cached credential if it is still valid, or fetches a new one. Concurrent callers share one fetch. */
 	readonly get: (signal: AbortSignal) => Promise<Result<Credential>>;
 	/** Clears the cache after the server rejects the credential. */
 	readonly forget: () => void;
 };
 
-type Asking = {readonly answer: Promise<Result<Credential>>; readonly stop: AbortController; waiting: number};
+type PendingCredential = {readonly answer: Promise<Result<Credential>>; readonly stop: AbortController; waiting: number};
 
 /**
  * Caches a credential until it expires. `now` returns milliseconds since the epoch.
  *
  * A shared fetch is aborted when its last caller cancels. Failures are not cached.
  */
-export const keepCredential = (ask: (signal: AbortSignal) => Promise<Result<Credential>>, now: () => number): KeptCredential => {
-	let kept: Credential | null = null;
-	let asking: Asking | null = null;
-	const start = (): Asking => {
-		const stop = new AbortController();
+export const createCredentialCache = (fetchCredential: (signal: AbortSignal) => Promise<Result<Credential>>, now: () => number): CredentialCache => {
+	let cached: Credential | null = null;
+	let pending: PendingCredential | null = null;
+	const start = (): PendingCredential => {
+		const controller = new AbortController();
 		const answer = (async () => {
-			const asked = await ask(stop.signal);
-			if (asked.ok) {
-				kept = asked.value;
+			const result = await fetchCredential(controller.signal);
+			if (result.ok) {
+				cached = result.value;
 			}
 
-			return asked;
+			return result;
 		})();
-		return {answer, stop, waiting: 0};
+		return {answer, stop: controller, waiting: 0};
 	};
 
-	const wait = async (shared: Asking, signal: AbortSignal): Promise<Result<Credential>> => {
+	const wait = async (shared: PendingCredential, signal: AbortSignal): Promise<Result<Credential>> => {
 		shared.waiting += 1;
-		const given = Promise.withResolvers<Result<Credential>>();
+		const aborted = Promise.withResolvers<Result<Credential>>();
 		const abort = (): void => {
-			given.resolve(fail('interrupted', 'The request was interrupted.'));
+			aborted.resolve(fail('interrupted', 'The request was interrupted.'));
 		};
 
 		signal.addEventListener('abort', abort);
 		try {
-			return await Promise.race([shared.answer, given.promise]);
+			return await Promise.race([shared.answer, aborted.promise]);
 		} finally {
 			signal.removeEventListener('abort', abort);
 			shared.waiting -= 1;
 			if (shared.waiting === 0) {
 				shared.stop.abort();
-				asking = asking === shared ? null : asking;
+				pending = pending === shared ? null : pending;
 			}
 		}
 	};
@@ -57,15 +57,15 @@ export const keepCredential = (ask: (signal: AbortSignal) => Promise<Result<Cred
 				return fail('interrupted', 'The request was interrupted.');
 			}
 
-			if (kept !== null && (kept.expires === null || kept.expires > now())) {
-				return ok(kept);
+			if (cached !== null && (cached.expires === null || cached.expires > now())) {
+				return ok(cached);
 			}
 
-			asking ??= start();
-			return wait(asking, signal);
+			pending ??= start();
+			return wait(pending, signal);
 		},
 		forget() {
-			kept = null;
+			cached = null;
 		},
 	};
 };

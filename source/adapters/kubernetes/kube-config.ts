@@ -1,17 +1,17 @@
 import type https from 'node:https';
 import {isIP} from 'node:net';
 import {KubeConfig} from '@kubernetes/client-node/dist/config.js';
-import type {Access} from './access.ts';
+import type {ClusterAccess} from './access.ts';
 import type {CredentialSource} from './credential-source.ts';
-import {ProblemError} from './problem-error.ts';
+import {AuthenticatorError} from './problem-error.ts';
 
 /** The name under which our authenticator is registered with the Kubernetes client. It is never sent or stored. */
-const ownProvider = 'helm-triage';
+const customAuthProviderName = 'helm-triage';
 
 type Headers = Readonly<Record<string, string>>;
 
 /** Rewrites `socks5:` to `socks5h:` so that the proxy resolves host names, as it does for Go clients. */
-const socksAddress = (proxy: URL | null): string | undefined => proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/v, 'socks5h:') : undefined;
+const toSocksProxyUrl = (proxy: URL | null): string | undefined => proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/v, 'socks5h:') : undefined;
 
 /**
  * Builds the Kubernetes client's `KubeConfig` for one cluster and user.
@@ -23,16 +23,16 @@ const socksAddress = (proxy: URL | null): string | undefined => proxy?.protocol.
  * As in client-go, inline data takes precedence over files. Renewable credentials come from a custom authenticator,
  * which throws `AuthenticatorError` on failure.
  */
-export const kubeConfigOf = ({server, cluster, user}: Access, source: CredentialSource | null, proxy: URL | null): KubeConfig => {
+export const createClientKubeConfig = ({server, cluster, user}: ClusterAccess, source: CredentialSource | null, proxy: URL | null): KubeConfig => {
 	const secure = server.startsWith('https:');
 	const config = new KubeConfig();
 	config.addAuthenticator({
-		isAuthProvider: candidate => (candidate.authProvider as {name: string} | undefined)?.name === ownProvider,
+		isAuthProvider: candidate => (candidate.authProvider as {name: string} | undefined)?.name === customAuthProviderName,
 		async applyAuthentication(_user, request) {
 			const options = request as https.RequestOptions;
 			const credential = await source!.get(options.signal!);
 			if (!credential.ok) {
-				throw new ProblemError(credential.problem);
+				throw new AuthenticatorError(credential.problem);
 			}
 
 			const {token, certificate} = credential.value;
@@ -42,7 +42,7 @@ export const kubeConfigOf = ({server, cluster, user}: Access, source: Credential
 			}
 		},
 	});
-	const proxyUrl = socksAddress(proxy);
+	const proxyUrl = toSocksProxyUrl(proxy);
 	config.loadFromOptions({
 		clusters: [{
 			name: 'cluster',
@@ -60,7 +60,7 @@ export const kubeConfigOf = ({server, cluster, user}: Access, source: Credential
 				...user.tokenFile === null && user.token !== null && {token: user.token},
 				...(user.username !== null || user.password !== null) && {username: user.username ?? '', password: user.password ?? ''},
 			},
-			...source !== null && {authProvider: {name: ownProvider}},
+			...source !== null && {authProvider: {name: customAuthProviderName}},
 		}],
 		contexts: [{name: 'context', cluster: 'cluster', user: 'user'}],
 		currentContext: 'context',

@@ -1,7 +1,7 @@
 import {existsSync, readFileSync, statSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
+import {getFileErrorCode, describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {mergeKubeconfigs, parseKubeconfig, type ExecPlugin, type Kubeconfig} from './kubeconfig.ts';
 
@@ -21,7 +21,7 @@ type LoadedKubeconfig = {
 };
 
 /** On Windows client-go takes the first home folder that has a kubeconfig (`util/homedir`). */
-const homeKubeconfig = (environment: Environment, platform: NodeJS.Platform): string | undefined => {
+const findHomeKubeconfig = (environment: Environment, platform: NodeJS.Platform): string | undefined => {
 	const {HOME: home = '', HOMEDRIVE: drive = '', HOMEPATH: folder = '', USERPROFILE: profile = ''} = environment;
 	const homes = platform === 'win32' ? [home, drive === '' || folder === '' ? '' : drive + folder, profile] : [home];
 	const files = homes.filter(name => name !== '').map(name => path.join(name, '.kube', 'config'));
@@ -29,11 +29,11 @@ const homeKubeconfig = (environment: Environment, platform: NodeJS.Platform): st
 };
 
 /** Kubeconfigs that came through a pipe, as in `--kubeconfig <(…)`. A pipe can be read only once per process. */
-const pipedTexts = new Map<string, string>();
+const pipedKubeconfigs = new Map<string, string>();
 
 /** Reads UTF-8, or UTF-16 with a byte order mark as Windows PowerShell writes it. */
 export const readKubeconfigText = (file: string): string => {
-	const piped = pipedTexts.get(file);
+	const piped = pipedKubeconfigs.get(file);
 	if (piped !== undefined) {
 		return piped;
 	}
@@ -42,47 +42,47 @@ export const readKubeconfigText = (file: string): string => {
 	const bytes = readFileSync(file);
 	const text = new TextDecoder({fffe: 'utf-16le', feff: 'utf-16be'}[bytes.toString('hex', 0, 2)]).decode(bytes);
 	if (isPipe) {
-		pipedTexts.set(file, text);
+		pipedKubeconfigs.set(file, text);
 	}
 
 	return text;
 };
 
 /** Uses `--kubeconfig`, then the list in `KUBECONFIG`, then `~/.kube/config`. */
-export const kubeconfigSource = (explicit: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): KubeconfigSource => {
-	if (explicit !== null && explicit !== '') {
-		return {from: '--kubeconfig', paths: [path.resolve(explicit)]};
+export const resolveKubeconfigSource = (explicitPath: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): KubeconfigSource => {
+	if (explicitPath !== null && explicitPath !== '') {
+		return {from: '--kubeconfig', paths: [path.resolve(explicitPath)]};
 	}
 
-	const listed = environment['KUBECONFIG'] ?? '';
-	if (listed !== '') {
-		return {from: 'KUBECONFIG', paths: [...new Set(listed.split(path.delimiter).filter(name => name !== '').map(name => path.resolve(name)))]};
+	const pathList = environment['KUBECONFIG'] ?? '';
+	if (pathList !== '') {
+		return {from: 'KUBECONFIG', paths: [...new Set(pathList.split(path.delimiter).filter(name => name !== '').map(name => path.resolve(name)))]};
 	}
 
-	const file = homeKubeconfig(environment, platform);
+	const file = findHomeKubeconfig(environment, platform);
 	return {from: 'home', paths: file === undefined ? [] : [file]};
 };
 
 /**
  * A plugin path is relative to the kubeconfig; a bare command name is looked up in PATH (`tools/clientcmd/loader.go`).
  */
-const execBeside = (exec: ExecPlugin | null, absolute: (name: string | null) => string | null): ExecPlugin | null => exec === null || path.basename(exec.command ?? '') === (exec.command ?? '')
+const resolveExecCommand = (exec: ExecPlugin | null, resolvePath: (name: string | null) => string | null): ExecPlugin | null => exec === null || path.basename(exec.command ?? '') === (exec.command ?? '')
 	? exec
-	: {...exec, command: absolute(exec.command)};
+	: {...exec, command: resolvePath(exec.command)};
 
 /** Paths in a kubeconfig are relative to its directory. */
 const withAbsolutePaths = (config: Kubeconfig, file: string): Kubeconfig => {
-	const absolute = (name: string | null): string | null => name === null ? null : path.resolve(path.dirname(file), name);
+	const resolvePath = (name: string | null): string | null => name === null ? null : path.resolve(path.dirname(file), name);
 	return {
 		...config,
-		clusters: new Map([...config.clusters].map(([name, cluster]) => [name, {...cluster, caFile: absolute(cluster.caFile)}])),
+		clusters: new Map([...config.clusters].map(([name, cluster]) => [name, {...cluster, caFile: resolvePath(cluster.caFile)}])),
 		users: new Map([...config.users].map(([name, user]) => [name, {
 			...user,
-			tokenFile: absolute(user.tokenFile),
-			certFile: absolute(user.certFile),
-			keyFile: absolute(user.keyFile),
-			exec: execBeside(user.exec, absolute),
-			authProvider: user.authProvider === null ? null : {...user.authProvider, file: pipedTexts.has(file) ? null : file},
+			tokenFile: resolvePath(user.tokenFile),
+			certFile: resolvePath(user.certFile),
+			keyFile: resolvePath(user.keyFile),
+			exec: resolveExecCommand(user.exec, resolvePath),
+			authProvider: user.authProvider === null ? null : {...user.authProvider, file: pipedKubeconfigs.has(file) ? null : file},
 		}])),
 	};
 };
@@ -101,12 +101,12 @@ export const loadKubeconfig = (source: KubeconfigSource): Result<LoadedKubeconfi
 		try {
 			contents = readKubeconfigText(file);
 		} catch (error) {
-			if (fileErrorCode(error) === 'ENOENT' && source.from !== '--kubeconfig') {
+			if (getFileErrorCode(error) === 'ENOENT' && source.from !== '--kubeconfig') {
 				missing.push(file);
 				continue;
 			}
 
-			return fail('kubeconfig-invalid', `Cannot read the kubeconfig ${file}: ${fileErrorWords(error)}.`, source.from === 'home' ? 'Pass another file with --kubeconfig.' : `Check the path in ${source.from}.`);
+			return fail('kubeconfig-invalid', `Cannot read the kubeconfig ${file}: ${describeFileError(error)}.`, source.from === 'home' ? 'Pass another file with --kubeconfig.' : `Check the path in ${source.from}.`);
 		}
 
 		const parsed = parseKubeconfig(contents);

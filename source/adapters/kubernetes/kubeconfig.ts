@@ -1,4 +1,4 @@
-import {readYaml} from '../../core/manifest/read-yaml.ts';
+import {parseHelmYaml} from '../../core/manifest/read-yaml.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
 /** One `clusters` entry of a kubeconfig. Empty strings count as absent (null), as they do for kubectl. */
@@ -70,95 +70,95 @@ export type Kubeconfig = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const fields = (value: unknown): Fields => typeof value === 'object' && value !== null && !Array.isArray(value) ? value as Fields : {};
-const items = (value: unknown): readonly unknown[] => Array.isArray(value) ? value : [];
-const flag = (value: unknown): boolean => value === true || value === 'true';
+const coerceToObject = (value: unknown): Fields => typeof value === 'object' && value !== null && !Array.isArray(value) ? value as Fields : {};
+const coerceToArray = (value: unknown): readonly unknown[] => Array.isArray(value) ? value : [];
+const coerceToBoolean = (value: unknown): boolean => value === true || value === 'true';
 
 /** Converts numbers and booleans to strings, so that an unquoted numeric password still works. */
-const text = (value: unknown): string | null => {
-	const written = typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
-	return typeof written === 'string' && written !== '' ? written : null;
+const coerceToString = (value: unknown): string | null => {
+	const coerced = typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
+	return typeof coerced === 'string' && coerced !== '' ? coerced : null;
 };
 
-const texts = (value: unknown): string[] => items(value).map(item => text(item) ?? '');
+const coerceToStrings = (value: unknown): string[] => coerceToArray(value).map(item => coerceToString(item) ?? '');
 
-const clusterOf = (value: unknown): KubeconfigCluster => {
-	const cluster = fields(value);
-	const extension = items(cluster['extensions']).map(fields).find(({name}) => name === 'client.authentication.k8s.io/exec');
+const parseClusterEntry = (value: unknown): KubeconfigCluster => {
+	const cluster = coerceToObject(value);
+	const extension = coerceToArray(cluster['extensions']).map(coerceToObject).find(({name}) => name === 'client.authentication.k8s.io/exec');
 	return {
-		server: text(cluster['server']),
-		tlsServerName: text(cluster['tls-server-name']),
-		insecure: flag(cluster['insecure-skip-tls-verify']),
-		caFile: text(cluster['certificate-authority']),
-		caData: text(cluster['certificate-authority-data']),
-		proxyUrl: text(cluster['proxy-url']),
-		disableCompression: flag(cluster['disable-compression']),
+		server: coerceToString(cluster['server']),
+		tlsServerName: coerceToString(cluster['tls-server-name']),
+		insecure: coerceToBoolean(cluster['insecure-skip-tls-verify']),
+		caFile: coerceToString(cluster['certificate-authority']),
+		caData: coerceToString(cluster['certificate-authority-data']),
+		proxyUrl: coerceToString(cluster['proxy-url']),
+		disableCompression: coerceToBoolean(cluster['disable-compression']),
 		execConfig: extension?.['extension'] ?? null,
 	};
 };
 
-const execOf = (value: unknown): ExecPlugin | null => {
+const parseExecConfig = (value: unknown): ExecPlugin | null => {
 	if (typeof value !== 'object' || value === null) {
 		return null;
 	}
 
-	const exec = fields(value);
+	const exec = coerceToObject(value);
 	return {
-		apiVersion: text(exec['apiVersion']),
-		command: text(exec['command']),
-		args: texts(exec['args']),
-		env: items(exec['env']).map(fields).map(entry => ({name: text(entry['name']) ?? '', value: text(entry['value']) ?? ''})),
-		installHint: text(exec['installHint']),
-		provideClusterInfo: flag(exec['provideClusterInfo']),
-		interactiveMode: text(exec['interactiveMode']),
+		apiVersion: coerceToString(exec['apiVersion']),
+		command: coerceToString(exec['command']),
+		args: coerceToStrings(exec['args']),
+		env: coerceToArray(exec['env']).map(coerceToObject).map(entry => ({name: coerceToString(entry['name']) ?? '', value: coerceToString(entry['value']) ?? ''})),
+		installHint: coerceToString(exec['installHint']),
+		provideClusterInfo: coerceToBoolean(exec['provideClusterInfo']),
+		interactiveMode: coerceToString(exec['interactiveMode']),
 	};
 };
 
-const authProviderOf = (value: unknown): AuthProvider | null => {
-	const provider = fields(value);
-	const name = text(provider['name']);
+const parseAuthProvider = (value: unknown): AuthProvider | null => {
+	const provider = coerceToObject(value);
+	const name = coerceToString(provider['name']);
 	return name === null
 		? null
-		: {name, config: Object.fromEntries(Object.entries(fields(provider['config'])).map(([key, entry]) => [key, text(entry) ?? ''])), file: null};
+		: {name, config: Object.fromEntries(Object.entries(coerceToObject(provider['config'])).map(([key, entry]) => [key, coerceToString(entry) ?? ''])), file: null};
 };
 
-const userOf = (value: unknown): KubeconfigUser => {
-	const user = fields(value);
+const parseUserEntry = (value: unknown): KubeconfigUser => {
+	const user = coerceToObject(value);
 	return {
-		token: text(user['token']),
-		tokenFile: text(user['tokenFile']),
-		certFile: text(user['client-certificate']),
-		certData: text(user['client-certificate-data']),
-		keyFile: text(user['client-key']),
-		keyData: text(user['client-key-data']),
-		username: text(user['username']),
-		password: text(user['password']),
+		token: coerceToString(user['token']),
+		tokenFile: coerceToString(user['tokenFile']),
+		certFile: coerceToString(user['client-certificate']),
+		certData: coerceToString(user['client-certificate-data']),
+		keyFile: coerceToString(user['client-key']),
+		keyData: coerceToString(user['client-key-data']),
+		username: coerceToString(user['username']),
+		password: coerceToString(user['password']),
 		impersonate: {
-			user: text(user['as']),
-			uid: text(user['as-uid']),
-			groups: texts(user['as-groups']),
-			extra: Object.fromEntries(Object.entries(fields(user['as-user-extra'])).map(([key, entry]) => [key, texts(entry)])),
+			user: coerceToString(user['as']),
+			uid: coerceToString(user['as-uid']),
+			groups: coerceToStrings(user['as-groups']),
+			extra: Object.fromEntries(Object.entries(coerceToObject(user['as-user-extra'])).map(([key, entry]) => [key, coerceToStrings(entry)])),
 		},
-		exec: execOf(user['exec']),
-		authProvider: authProviderOf(user['auth-provider']),
+		exec: parseExecConfig(user['exec']),
+		authProvider: parseAuthProvider(user['auth-provider']),
 	};
 };
 
-const contextOf = (value: unknown): KubeconfigContext => {
-	const context = fields(value);
-	return {cluster: text(context['cluster']), user: text(context['user']), namespace: text(context['namespace'])};
+const parseContextEntry = (value: unknown): KubeconfigContext => {
+	const context = coerceToObject(value);
+	return {cluster: coerceToString(context['cluster']), user: coerceToString(context['user']), namespace: coerceToString(context['namespace'])};
 };
 
 /** Converts a list of `{name, …}` entries to a map. As in kubectl, a duplicate name is an error. */
-const named = <T>(list: unknown, listName: string, key: string, read: (value: unknown) => T): Result<Map<string, T>> => {
+const parseNamedEntries = <T>(list: unknown, listName: string, key: string, read: (value: unknown) => T): Result<Map<string, T>> => {
 	if (list !== null && list !== undefined && !Array.isArray(list)) {
 		return fail('kubeconfig-invalid', `"${listName}" must be a list`);
 	}
 
 	const map = new Map<string, T>();
-	for (const item of items(list)) {
-		const entry = fields(item);
-		const name = text(entry['name']) ?? '';
+	for (const item of coerceToArray(list)) {
+		const entry = coerceToObject(item);
+		const name = coerceToString(entry['name']) ?? '';
 		if (map.has(name)) {
 			return fail('kubeconfig-invalid', `duplicate name "${name}" in ${listName}`);
 		}
@@ -176,7 +176,7 @@ const named = <T>(list: unknown, listName: string, key: string, read: (value: un
  * lines, which may contain credentials.
  */
 export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
-	const read = readYaml(source);
+	const read = parseHelmYaml(source);
 	if (!read.ok) {
 		const line = source.slice(0, read.offset).split('\n').length;
 		return fail('kubeconfig-invalid', `invalid YAML: ${read.message} (line ${line})`);
@@ -186,37 +186,37 @@ export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
 		return fail('kubeconfig-invalid', 'expected a YAML mapping');
 	}
 
-	const config = fields(read.value);
-	const kind = text(config['kind']);
+	const config = coerceToObject(read.value);
+	const kind = coerceToString(config['kind']);
 	if (kind !== null && kind !== 'Config') {
 		return fail('kubeconfig-invalid', `expected kind Config, found ${kind}`);
 	}
 
-	const clusters = named(config['clusters'], 'clusters', 'cluster', clusterOf);
+	const clusters = parseNamedEntries(config['clusters'], 'clusters', 'cluster', parseClusterEntry);
 	if (!clusters.ok) {
 		return clusters;
 	}
 
-	const users = named(config['users'], 'users', 'user', userOf);
+	const users = parseNamedEntries(config['users'], 'users', 'user', parseUserEntry);
 	if (!users.ok) {
 		return users;
 	}
 
-	const contexts = named(config['contexts'], 'contexts', 'context', contextOf);
+	const contexts = parseNamedEntries(config['contexts'], 'contexts', 'context', parseContextEntry);
 	return contexts.ok
 		? ok({
 			clusters: clusters.value,
 			users: users.value,
 			contexts: contexts.value,
-			currentContext: text(config['current-context']),
+			currentContext: coerceToString(config['current-context']),
 		})
 		: contexts;
 };
 
-export const noUser: KubeconfigUser = userOf(null);
+export const emptyKubeconfigUser: KubeconfigUser = parseUserEntry(null);
 
 /** The base for a cluster that is defined only by overrides. */
-export const noCluster: KubeconfigCluster = clusterOf(null);
+export const emptyKubeconfigCluster: KubeconfigCluster = parseClusterEntry(null);
 
 /**
  * Merges kubeconfigs in `KUBECONFIG` order. The first file to define an entry or `current-context` wins, and entries

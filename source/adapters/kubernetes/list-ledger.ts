@@ -1,48 +1,48 @@
-import {compareVersions} from '../../core/object/compare-versions.ts';
+import {compareResourceVersions} from '../../core/object/compare-versions.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import type {LedgerListing} from '../../ports/ledger-store.ts';
-import type {Steps} from '../../ports/step.ts';
+import type {ReleaseRecordListing} from '../../ports/ledger-store.ts';
+import type {AsyncTask} from '../../ports/step.ts';
 import type {Connection} from './connection.ts';
-import {joinLists} from './join-lists.ts';
-import {listMetadata, type ListRequest, type MetadataList} from './list-metadata.ts';
+import {mergeRecordLists} from './join-lists.ts';
+import {listMetadata, type MetadataListRequest, type MetadataList} from './list-metadata.ts';
 import {isLabelValue} from './path-segment.ts';
-import {together} from './together.ts';
+import {mergeGenerators} from './together.ts';
 
 /** A cluster connection and the resource kind that stores its release records. */
-export type Ledger = {readonly connection: Connection; readonly kind: 'Secret' | 'ConfigMap'};
+export type ReleaseStorageClient = {readonly connection: Connection; readonly kind: 'Secret' | 'ConfigMap'};
 
 /** The label selector that Helm uses (`pkg/storage/driver/secrets.go`). */
-const owned = 'owner=helm';
+const helmOwnerSelector = 'owner=helm';
 
-const nothing: MetadataList = {
+const emptyMetadataList: MetadataList = {
 	objects: [],
 	others: 0,
 	resourceVersion: null,
 	serverTime: null,
 };
 
-const latest = (times: ReadonlyArray<number | null>): number | null => {
+const findLatestTime = (times: ReadonlyArray<number | null>): number | null => {
 	const known = times.filter(time => time !== null);
 	return known.length === 0 ? null : Math.max(...known);
 };
 
-const listingOf = (list: MetadataList): LedgerListing => ({
+const toRecordListing = (list: MetadataList): ReleaseRecordListing => ({
 	objects: list.objects,
 	serverTime: list.serverTime,
 	serverTimeIsFloor: false,
 	narrowedTo: null,
-	unread: [],
+	readErrors: [],
 	others: list.others,
 });
 
-const listingOfBoth = (first: MetadataList, second: MetadataList): LedgerListing => ({
-	...listingOf(first),
-	objects: joinLists(first.objects, second.objects),
-	serverTime: latest([first.serverTime, second.serverTime]),
+const mergeRecordListings = (first: MetadataList, second: MetadataList): ReleaseRecordListing => ({
+	...toRecordListing(first),
+	objects: mergeRecordLists(first.objects, second.objects),
+	serverTime: findLatestTime([first.serverTime, second.serverTime]),
 	others: first.others + second.others,
 });
 
-const progress = (done: number): {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: null} => ({
+const createListProgress = (done: number): {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: null} => ({
 	kind: 'progress',
 	what: 'records',
 	done,
@@ -53,24 +53,24 @@ const progress = (done: number): {readonly kind: 'progress'; readonly what: stri
  * Lists one release's records with the same labels that Helm queries, yielding progress. A name that is not a valid
  * label value has no records.
  */
-export async function * listOfRelease({connection, kind}: Ledger, namespace: string | null, name: string, signal: AbortSignal): Steps<LedgerListing> {
+export async function * listRecordsForRelease({connection, kind}: ReleaseStorageClient, namespace: string | null, name: string, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
 	if (!isLabelValue(name)) {
-		return ok(listingOf(nothing));
+		return ok(toRecordListing(emptyMetadataList));
 	}
 
 	const list = listMetadata(connection, {
 		kind,
 		namespace,
-		labelSelector: `${owned},name=${name}`,
+		labelSelector: `${helmOwnerSelector},name=${name}`,
 		onHeaders: null,
 	}, signal);
 	for (;;) {
 		const step = await list.next();
 		if (step.done === true) {
-			return step.value.ok ? ok(listingOf(step.value.value)) : step.value;
+			return step.value.ok ? ok(toRecordListing(step.value.value)) : step.value;
 		}
 
-		yield progress(step.value);
+		yield createListProgress(step.value);
 	}
 }
 
@@ -87,28 +87,28 @@ async function * listAfter(gate: Promise<void>, list: () => AsyncGenerator<numbe
  * The second request starts once the first response begins, and is repeated if it returns an older resourceVersion.
  * Otherwise a record superseded between the two snapshots would be in neither list.
  */
-export async function * listOfAll({connection, kind}: Ledger, namespace: string | null, signal: AbortSignal): Steps<LedgerListing> {
-	const stop = new AbortController();
-	const both = AbortSignal.any([signal, stop.signal]);
-	const begun = Promise.withResolvers<void>();
-	const request = (labelSelector: string, onHeaders: ListRequest['onHeaders']): AsyncGenerator<number, Result<MetadataList>, void> => listMetadata(connection, {
+export async function * listAllRecords({connection, kind}: ReleaseStorageClient, namespace: string | null, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
+	const controller = new AbortController();
+	const combinedSignal = AbortSignal.any([signal, controller.signal]);
+	const firstResponse = Promise.withResolvers<void>();
+	const request = (labelSelector: string, onHeaders: MetadataListRequest['onHeaders']): AsyncGenerator<number, Result<MetadataList>, void> => listMetadata(connection, {
 		kind,
 		namespace,
 		labelSelector,
 		onHeaders,
-	}, both);
-	const superseded = `${owned},status=superseded`;
-	const walks = together([
-		request(`${owned},status!=superseded`, begun.resolve),
-		listAfter(begun.promise, () => request(superseded, null)),
+	}, combinedSignal);
+	const supersededSelector = `${helmOwnerSelector},status=superseded`;
+	const listSteps = mergeGenerators([
+		request(`${helmOwnerSelector},status!=superseded`, firstResponse.resolve),
+		listAfter(firstResponse.promise, () => request(supersededSelector, null)),
 	]);
 	const counts = [0, 0];
 	const lists: Array<MetadataList | null> = [null, null];
 	try {
-		for await (const {walk, step} of walks) {
+		for await (const {walk: listIndex, step} of listSteps) {
 			if (step.done !== true) {
-				counts[walk] = step.value;
-				yield progress(counts[0]! + counts[1]!);
+				counts[listIndex] = step.value;
+				yield createListProgress(counts[0]! + counts[1]!);
 				continue;
 			}
 
@@ -116,24 +116,24 @@ export async function * listOfAll({connection, kind}: Ledger, namespace: string 
 				return step.value;
 			}
 
-			lists[walk] = step.value.value;
-			counts[walk] = step.value.value.objects.length;
-			if (walk !== 0) {
+			lists[listIndex] = step.value.value;
+			counts[listIndex] = step.value.value.objects.length;
+			if (listIndex !== 0) {
 				continue;
 			}
 
-			begun.resolve();
-			yield {kind: 'partial', value: listingOf(step.value.value)};
+			firstResponse.resolve();
+			yield {kind: 'partial', value: toRecordListing(step.value.value)};
 		}
 
 		const first = lists[0]!;
 		let second = lists[1]!;
-		if ((compareVersions(second.resourceVersion, first.resourceVersion) ?? -1) < 0) {
-			const again = request(superseded, null);
+		if ((compareResourceVersions(second.resourceVersion, first.resourceVersion) ?? -1) < 0) {
+			const retry = request(supersededSelector, null);
 			for (;;) {
-				const step = await again.next();
+				const step = await retry.next();
 				if (step.done !== true) {
-					yield progress(counts[0]! + step.value);
+					yield createListProgress(counts[0]! + step.value);
 					continue;
 				}
 
@@ -146,9 +146,9 @@ export async function * listOfAll({connection, kind}: Ledger, namespace: string 
 			}
 		}
 
-		return ok(listingOfBoth(first, second));
+		return ok(mergeRecordListings(first, second));
 	} finally {
-		stop.abort();
-		begun.resolve();
+		controller.abort();
+		firstResponse.resolve();
 	}
 }

@@ -1,10 +1,10 @@
-import {storedObjectFromApi} from '../../core/object/from-api.ts';
+import {parseStoredObject} from '../../core/object/from-api.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Connection} from './connection.ts';
 import {listPages} from './list-pages.ts';
-import {recordResource} from './record-object.ts';
-import {askedAbout, collectionPath} from './resource.ts';
+import {getRecordResource} from './record-object.ts';
+import {describeApiRequest, buildCollectionPath} from './resource.ts';
 
 /** The combined pages of a metadata-only list. */
 export type MetadataList = {
@@ -16,7 +16,7 @@ export type MetadataList = {
 	readonly serverTime: number | null;
 };
 
-export type ListRequest = {
+export type MetadataListRequest = {
 	readonly kind: 'Secret' | 'ConfigMap';
 	/** Null for all namespaces. */
 	readonly namespace: string | null;
@@ -33,23 +33,23 @@ export type ListRequest = {
  * 18,000 records of 20 KB at 5,000 per page added 1.2 s over a single 11 MB page. Ten pages of 500 took 3.5 times as
  * long as one of 5,000.
  */
-export const pageSize = 20_000;
+export const metadataPageSize = 20_000;
 
-const accept = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
+const metadataListAcceptHeader = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
 
 /**
  * Lists current resource metadata, yielding the running count after each page except the last.
  *
  * Errors: connection errors, `forbidden` with the missing permission, `server-error`.
  */
-export async function * listMetadata(connection: Connection, {kind, namespace, labelSelector, onHeaders}: ListRequest, signal: AbortSignal): AsyncGenerator<number, Result<MetadataList>, void> {
-	const resource = recordResource(kind, namespace);
+export async function * listMetadata(connection: Connection, {kind, namespace, labelSelector, onHeaders}: MetadataListRequest, signal: AbortSignal): AsyncGenerator<number, Result<MetadataList>, void> {
+	const resource = getRecordResource(kind, namespace);
 	const pages = listPages(connection, {
-		path: collectionPath(resource),
+		path: buildCollectionPath(resource),
 		query: {labelSelector},
-		accept,
-		asked: {...askedAbout(resource, 'list', null), title: `${kind}s`},
-		pageSize,
+		accept: metadataListAcceptHeader,
+		asked: {...describeApiRequest(resource, 'list', null), title: `${kind}s`},
+		pageSize: metadataPageSize,
 		ahead: true,
 		onHeaders,
 	}, signal);
@@ -65,15 +65,15 @@ export async function * listMetadata(connection: Connection, {kind, namespace, l
 			return step.value.ok ? ok(list) : step.value;
 		}
 
-		const {items, anew, last, resourceVersion, serverTime} = step.value;
-		const objects = items.map(item => storedObjectFromApi(item, kind)).filter(object => object !== null);
+		const {items, isRestarted: isFirstPage, last: isLastPage, resourceVersion, serverTime} = step.value;
+		const objects = items.map(item => parseStoredObject(item, kind)).filter(object => object !== null);
 		list = {
-			objects: anew ? objects : [...list.objects, ...objects],
-			others: (anew ? 0 : list.others) + items.length - objects.length,
+			objects: isFirstPage ? objects : [...list.objects, ...objects],
+			others: (isFirstPage ? 0 : list.others) + items.length - objects.length,
 			resourceVersion,
 			serverTime,
 		};
-		if (!last) {
+		if (!isLastPage) {
 			yield list.objects.length;
 		}
 	}

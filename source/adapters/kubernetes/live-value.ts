@@ -1,5 +1,5 @@
 import {isApiObject} from '../../core/object/api-value.ts';
-import {cutDeep} from '../../core/record/nesting.ts';
+import {truncateToDisplayDepth} from '../../core/record/nesting.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
 
@@ -9,6 +9,6 @@ import type {ServedKind} from '../../ports/cluster.ts';
  *
  * Integers beyond 2^53 have already been rounded by JSON parsing.
  */
-export const liveValue = (value: unknown, {apiVersion, kind}: ServedKind): JsonValue => isApiObject(value) && isApiObject(value['metadata'])
-	? cutDeep({apiVersion, kind, ...value})
+export const normalizeLiveObject = (value: unknown, {apiVersion, kind}: ServedKind): JsonValue => isApiObject(value) && isApiObject(value['metadata'])
+	? truncateToDisplayDepth({apiVersion, kind, ...value})
 	: null;

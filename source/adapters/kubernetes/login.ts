@@ -1,13 +1,13 @@
 /** The session's login. The cluster is fixed at the start; only credentials follow the kubeconfig. */
 import {readFileSync} from 'node:fs';
 import {isDeepStrictEqual} from 'node:util';
-import {fileErrorWords} from '../../core/problem/file-error.ts';
+import {describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {Access} from './access.ts';
+import type {ClusterAccess} from './access.ts';
 import type {ConnectOptions} from './connect-options.ts';
-import {credentialSource, type CredentialSource} from './credential-source.ts';
+import {createCredentialSource, type CredentialSource} from './credential-source.ts';
 
-export type LoginState = {readonly access: Access; readonly source: CredentialSource | null};
+export type LoginState = {readonly access: ClusterAccess; readonly source: CredentialSource | null};
 
 export type Login = {
 	/** A new object after each renewal. */
@@ -22,16 +22,16 @@ export type Login = {
 export const readPem = (data: string | null, file: string | null): string | null => data ?? (file === null ? null : readFileSync(file, 'base64'));
 
 /** Reads the CA file now, so that replacing it later cannot make us trust another cluster at the same address. */
-export const embedAuthority = (access: Access): Result<Access> => {
+export const embedCertificateAuthority = (access: ClusterAccess): Result<ClusterAccess> => {
 	const {cluster} = access;
 	try {
 		return ok({...access, cluster: {...cluster, caFile: null, caData: readPem(cluster.caData, cluster.caFile)}});
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read ${cluster.caFile}, referenced by the kubeconfig: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
+		return fail('kubeconfig-invalid', `Cannot read ${cluster.caFile}, referenced by the kubeconfig: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again.');
 	}
 };
 
-const describeClusterChange = (before: Access, after: Access): string | null => {
+const describeClusterChange = (before: ClusterAccess, after: ClusterAccess): string | null => {
 	if (before.server !== after.server) {
 		return `now points to ${after.server}, but this session is connected to ${before.server}`;
 	}
@@ -43,7 +43,7 @@ const describeClusterChange = (before: Access, after: Access): string | null => 
 
 /** Fails with `kubeconfig-invalid` for an unsupported auth-provider. */
 export const createLogin = (options: ConnectOptions): Result<Login> => {
-	const initial = credentialSource(options.access, options);
+	const initial = createCredentialSource(options.access, options);
 	if (!initial.ok) {
 		return initial;
 	}
@@ -63,7 +63,7 @@ export const createLogin = (options: ConnectOptions): Result<Login> => {
 		const user = {...latest.value.user, impersonate: state.access.user.impersonate};
 		if (!isDeepStrictEqual(user, state.access.user)) {
 			const access = {...state.access, user, username: latest.value.username};
-			const source = credentialSource(access, options);
+			const source = createCredentialSource(access, options);
 			if (!source.ok) {
 				return source;
 			}

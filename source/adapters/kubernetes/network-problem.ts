@@ -1,12 +1,12 @@
-import {fileErrorCode} from '../../core/problem/file-error.ts';
-import {fail, type Problem} from '../../core/problem/problem.ts';
-import type {Exchanged} from './exchange.ts';
-import {ProxyRefusal} from './tunnel-agent.ts';
+import {getFileErrorCode} from '../../core/problem/file-error.ts';
+import {fail, type AppError} from '../../core/problem/problem.ts';
+import type {HttpResult} from './exchange.ts';
+import {ProxyConnectError} from './tunnel-agent.ts';
 
-type Failed = Exclude<Exchanged, {readonly ok: true}>;
+type HttpFailure = Exclude<HttpResult, {readonly ok: true}>;
 
 /** Connection details to include in network error messages. */
-export type Destination = {
+export type RequestDestination = {
 	readonly server: string;
 	/** The proxy URL without credentials, or null for a direct connection. */
 	readonly proxy: string | null;
@@ -14,11 +14,11 @@ export type Destination = {
 	readonly idle: number;
 };
 
-const elsewhere = 'Check your network, VPN or tunnel, or choose another context with --context.';
-const freshKubeconfig = 'Get a new kubeconfig from a trusted source, or check whether the connection is being intercepted. Do not disable TLS verification.';
+const checkNetworkHint = 'Check your network, VPN or tunnel, or choose another context with --context.';
+const untrustedCertificateHint = 'Get a new kubeconfig from a trusted source, or check whether the connection is being intercepted. Do not disable TLS verification.';
 
 /** Node's OpenSSL error codes for a certificate that is not signed by a trusted CA. */
-export const untrustedCodes: ReadonlySet<string> = new Set([
+export const untrustedCertificateCodes: ReadonlySet<string> = new Set([
 	'DEPTH_ZERO_SELF_SIGNED_CERT',
 	'SELF_SIGNED_CERT_IN_CHAIN',
 	'UNABLE_TO_GET_ISSUER_CERT',
@@ -28,22 +28,22 @@ export const untrustedCodes: ReadonlySet<string> = new Set([
 	'CERT_SIGNATURE_FAILURE',
 ]);
 
-type Words = {readonly message: string; readonly hint: string};
+type NetworkErrorDescription = {readonly message: string; readonly hint: string};
 
-const socketWords: Readonly<Record<string, Words>> = {
-	ECONNREFUSED: {message: 'the connection was refused', hint: elsewhere},
-	ENOTFOUND: {message: 'the host name was not found', hint: elsewhere},
-	EAI_AGAIN: {message: 'the DNS lookup failed temporarily', hint: elsewhere},
-	EHOSTUNREACH: {message: 'no route to host', hint: elsewhere},
-	ENETUNREACH: {message: 'the network is unreachable', hint: elsewhere},
-	ETIMEDOUT: {message: 'the connection timed out', hint: elsewhere},
+const socketErrorDescriptions: Readonly<Record<string, NetworkErrorDescription>> = {
+	ECONNREFUSED: {message: 'the connection was refused', hint: checkNetworkHint},
+	ENOTFOUND: {message: 'the host name was not found', hint: checkNetworkHint},
+	EAI_AGAIN: {message: 'the DNS lookup failed temporarily', hint: checkNetworkHint},
+	EHOSTUNREACH: {message: 'no route to host', hint: checkNetworkHint},
+	ENETUNREACH: {message: 'the network is unreachable', hint: checkNetworkHint},
+	ETIMEDOUT: {message: 'the connection timed out', hint: checkNetworkHint},
 	ECONNRESET: {message: 'the connection was reset', hint: 'Try again. If the error persists, a proxy or firewall may be closing the connection.'},
 	EPIPE: {message: 'the connection was closed', hint: 'Try again.'},
 };
 
-const certificateWords = (code: string): Words | null => {
-	if (untrustedCodes.has(code)) {
-		return {message: 'its certificate is not signed by the CA in the kubeconfig (or by a system CA, if the kubeconfig has none)', hint: freshKubeconfig};
+const describeCertificateError = (code: string): NetworkErrorDescription | null => {
+	if (untrustedCertificateCodes.has(code)) {
+		return {message: 'its certificate is not signed by the CA in the kubeconfig (or by a system CA, if the kubeconfig has none)', hint: untrustedCertificateHint};
 	}
 
 	switch (code) {
@@ -65,23 +65,23 @@ const certificateWords = (code: string): Words | null => {
 	}
 };
 
-const tlsWords = (error: Error, code: string): Words | null => {
+const describeTlsError = (error: Error, code: string): NetworkErrorDescription | null => {
 	if (code === 'EPROTO' || code.startsWith('ERR_SSL_')) {
 		return /wrong version number|packet length|http request/iv.test(error.message)
 			? {message: 'the server does not use TLS', hint: 'The address may need http:// instead of https://, or another port.'}
 			: (/alert/iv.test(error.message)
 				? {message: 'the server rejected the TLS handshake', hint: 'The client certificate may be missing or invalid. Get a new kubeconfig.'}
-				: {message: `the TLS handshake failed (${code})`, hint: elsewhere});
+				: {message: `the TLS handshake failed (${code})`, hint: checkNetworkHint});
 	}
 
 	return null;
 };
 
-const isMaterialFault = (code: string): boolean => code.startsWith('ERR_OSSL_') || code === 'ERR_INVALID_CHAR' || code === 'ERR_UNESCAPED_CHARACTERS';
+const isMalformedCredentialCode = (code: string): boolean => code.startsWith('ERR_OSSL_') || code === 'ERR_INVALID_CHAR' || code === 'ERR_UNESCAPED_CHARACTERS';
 
-const networkProblem = (error: Error, destination: Destination): Problem => {
+const createNetworkError = (error: Error, destination: RequestDestination): AppError => {
 	const {server, proxy} = destination;
-	if (error instanceof ProxyRefusal) {
+	if (error instanceof ProxyConnectError) {
 		return fail(
 			'unreachable',
 			`Cannot reach the cluster at ${server}: the proxy ${proxy} returned status ${error.status}.`,
@@ -89,8 +89,8 @@ const networkProblem = (error: Error, destination: Destination): Problem => {
 		).problem;
 	}
 
-	const code = fileErrorCode(error) ?? '';
-	if (isMaterialFault(code)) {
+	const code = getFileErrorCode(error) ?? '';
+	if (isMalformedCredentialCode(code)) {
 		return fail(
 			'kubeconfig-invalid',
 			`The credentials for ${server} cannot be used: ${code === 'ERR_INVALID_CHAR' ? 'the token contains an invalid character' : `a certificate or key cannot be read (${code})`}.`,
@@ -98,30 +98,30 @@ const networkProblem = (error: Error, destination: Destination): Problem => {
 		).problem;
 	}
 
-	const through = proxy === null ? '' : ` through the proxy ${proxy}`;
-	const words = socketWords[code] ?? certificateWords(code) ?? tlsWords(error, code);
-	if (words !== null && words !== undefined) {
-		return fail('unreachable', `Cannot reach the cluster at ${server}${through}: ${words.message}.`, words.hint).problem;
+	const proxySuffix = proxy === null ? '' : ` through the proxy ${proxy}`;
+	const description = socketErrorDescriptions[code] ?? describeCertificateError(code) ?? describeTlsError(error, code);
+	if (description !== null && description !== undefined) {
+		return fail('unreachable', `Cannot reach the cluster at ${server}${proxySuffix}: ${description.message}.`, description.hint).problem;
 	}
 
 	return code.startsWith('HPE_') || code.startsWith('Z_')
-		? fail('unreachable', `Received an invalid HTTP response from ${server}${through} (${code}).`, elsewhere).problem
-		: fail('unreachable', `Cannot reach the cluster at ${server}${through}: ${error.message}.`, elsewhere).problem;
+		? fail('unreachable', `Received an invalid HTTP response from ${server}${proxySuffix} (${code}).`, checkNetworkHint).problem
+		: fail('unreachable', `Cannot reach the cluster at ${server}${proxySuffix}: ${error.message}.`, checkNetworkHint).problem;
 };
 
 /** Converts a failed request to an error that gives the server, the cause and the next step. */
-export const exchangeProblem = (failed: Failed, destination: Destination): Problem => {
-	switch (failed.why) {
+export const createRequestError = (failure: HttpFailure, destination: RequestDestination): AppError => {
+	switch (failure.why) {
 		case 'aborted': {
 			return fail('interrupted', 'The request was interrupted.').problem;
 		}
 
 		case 'idle': {
-			const {server, proxy, idle} = destination;
+			const {server, proxy, idle: idleTimeoutMs} = destination;
 			return fail(
 				'timed-out',
-				`The cluster at ${server} did not respond for ${idle / 1000} s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
-				`Try again, or raise --request-timeout. ${elsewhere}`,
+				`The cluster at ${server} did not respond for ${idleTimeoutMs / 1000} s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
+				`Try again, or raise --request-timeout. ${checkNetworkHint}`,
 			).problem;
 		}
 
@@ -130,7 +130,7 @@ export const exchangeProblem = (failed: Failed, destination: Destination): Probl
 		}
 
 		case 'network': {
-			return networkProblem(failed.error, destination);
+			return createNetworkError(failure.error, destination);
 		}
 	}
 };

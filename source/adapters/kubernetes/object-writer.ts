@@ -1,28 +1,28 @@
-import {liveName, liveWords} from '../../core/manifest/live-name.ts';
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
-import {jsonPatchOf, standingIn} from '../../core/plan/writes/object-patch.ts';
-import {ourManager} from '../../core/plan/writes/our-manager.ts';
-import {fail, ok, type Problem, type Result} from '../../core/problem/problem.ts';
+import {getLiveObjectName, describeObjectName} from '../../core/manifest/live-name.ts';
+import {isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
+import {parseLiveObjectMetadata} from '../../core/object/live-object.ts';
+import {buildJsonPatch, getPatchState} from '../../core/plan/writes/object-patch.ts';
+import {triageFieldManager} from '../../core/plan/writes/our-manager.ts';
+import {fail, ok, type AppError, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {ObjectWriter} from '../../ports/object-writer.ts';
-import type {Answer} from './answer.ts';
-import {missingRight} from './apply-refusal.ts';
+import type {ResourceWriter} from '../../ports/object-writer.ts';
+import type {ApiResponse} from './answer.ts';
+import {parseMissingPermission} from './apply-refusal.ts';
 import type {Connection} from './connection.ts';
-import {deletionRefusal} from './deletion-refusal.ts';
-import {absent, getObject, objectIn} from './get-object.ts';
-import type {Kinds} from './kinds.ts';
-import {findOut, isOpen, type Sent} from './lost-answer.ts';
+import {checkDeleteResponse} from './deletion-refusal.ts';
+import {absentObjectResult, getObject, parseObjectResponse} from './get-object.ts';
+import type {DiscoveryCache} from './kinds.ts';
+import {resolveWriteOutcome, isWriteOutcomeUnknown, type WriteVerifier} from './lost-answer.ts';
 import {isPathSegment} from './path-segment.ts';
-import {refusalOf, statusOf, type Asked} from './refusal.ts';
-import {askedAbout, objectPath, type Resource} from './resource.ts';
+import {checkResponseStatus, parseApiStatus, type ApiRequestInfo} from './refusal.ts';
+import {describeApiRequest, buildObjectPath, type ResourceCollection} from './resource.ts';
 
 /** The resource to write, with the uid and resourceVersion it had when it was read. */
-type Target = {readonly resource: Resource; readonly name: string; readonly words: string; readonly uid: string; readonly resourceVersion: string};
+type ObjectWriteTarget = {readonly resource: ResourceCollection; readonly name: string; readonly label: string; readonly uid: string; readonly resourceVersion: string};
 
-const neverStarts = new AbortController();
+const uncancelableObjectRead = new AbortController();
 
-const movedProblem = ({words}: Target, what: string): ReturnType<typeof fail> => fail('moved', `${words} ${what} after it was read.`, 'Nothing was written to it. Review the new plan.');
+const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): ReturnType<typeof fail> => fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
 
 /**
  * Patches and deletes live resources.
@@ -31,16 +31,16 @@ const movedProblem = ({words}: Target, what: string): ReturnType<typeof fail> =>
  * returns 422 for a failed test and 409 for a concurrent write (verified on Kubernetes 1.37.2). Deletes send the uid
  * and resourceVersion as preconditions.
  */
-export const createKubernetesObjectWriter = (connection: Connection, kinds: Kinds): ObjectWriter => {
+export const createKubernetesObjectWriter = (connection: Connection, kinds: DiscoveryCache): ResourceWriter => {
 	/** Errors: `moved` if the uid or resourceVersion is missing, `server-error` if the kind is not served. */
-	const targetOf = async (live: JsonValue): Promise<Result<Target>> => {
-		const name = liveName(live);
-		const {uid, resourceVersion} = liveObjectOf(live) ?? {uid: null, resourceVersion: null};
+	const resolveTarget = async (live: JsonValue): Promise<Result<ObjectWriteTarget>> => {
+		const name = getLiveObjectName(live);
+		const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
 		if (uid === null || resourceVersion === null) {
-			return fail('moved', `${liveWords(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the resource from the cluster.');
+			return fail('moved', `${describeObjectName(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the resource from the cluster.');
 		}
 
-		const finder = await kinds.finder([name], neverStarts.signal);
+		const finder = await kinds.finder([name], uncancelableObjectRead.signal);
 		const found = finder.ok ? finder.value(name) : finder;
 		if (!found.ok) {
 			return found;
@@ -53,7 +53,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 		return ok({
 			resource: {served: found.value, namespace: found.value.namespaced ? name.namespace : null},
 			name: name.name,
-			words: liveWords(name),
+			label: describeObjectName(name),
 			uid,
 			resourceVersion,
 		});
@@ -63,60 +63,60 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 	 * Webhooks, admission policies and quotas also return 403, so quote the server's message unless it is an RBAC
 	 * denial.
 	 */
-	const refused = (answer: Answer, asked: Asked, {words}: Target): Problem | null => {
-		const message = statusOf(answer.text).message ?? '';
-		return answer.status === 403 && missingRight(message) === null
-			? fail('server-error', `The cluster denied the request to ${asked.verb} ${words}: ${message === '' ? 'no reason given' : message}`, 'Nothing was written to it.').problem
-			: refusalOf(answer, asked, connection.server);
+	const checkWriteResponse = (response: ApiResponse, requestInfo: ApiRequestInfo, {label}: ObjectWriteTarget): AppError | null => {
+		const message = parseApiStatus(response.text).message ?? '';
+		return response.status === 403 && parseMissingPermission(message) === null
+			? fail('server-error', `The cluster denied the request to ${requestInfo.verb} ${label}: ${message === '' ? 'no reason given' : message}`, 'Nothing was written to it.').problem
+			: checkResponseStatus(response, requestInfo, connection.server);
 	};
 
-	const sentFor = (target: Target): Sent<JsonValue> => ({
-		words: target.words,
+	const createWriteVerifier = (target: ObjectWriteTarget): WriteVerifier<JsonValue> => ({
+		label: target.label,
 		async readAgain() {
-			const read = await getObject(connection, target.resource, target.name, neverStarts.signal) ?? absent;
+			const read = await getObject(connection, target.resource, target.name, uncancelableObjectRead.signal) ?? absentObjectResult;
 			return read.ok ? ok(read.value.found === 'here' ? read.value.value : null) : read;
 		},
-		isAsRead(now) {
-			const object = liveObjectOf(now);
+		isAsRead(current) {
+			const object = parseLiveObjectMetadata(current);
 			return object?.uid === target.uid && object.resourceVersion === target.resourceVersion;
 		},
-		moved: now => movedProblem(target, now === null ? 'was deleted' : 'was modified by another client'),
+		moved: current => createObjectChangedError(target, current === null ? 'was deleted' : 'was modified by another client'),
 		unknown: 'Check the resource before you continue.',
 	});
 
 	return {
 		async patch(live, content) {
-			const target = await targetOf(live);
+			const target = await resolveTarget(live);
 			if (!target.ok) {
 				return target;
 			}
 
 			const {resource, name, uid} = target.value;
-			const asked = askedAbout(resource, 'patch', name);
-			const sent = await connection.write({method: 'PATCH', path: `${objectPath(resource, name)}?fieldManager=${ourManager}`, text: JSON.stringify(jsonPatchOf(live, content))});
-			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(target.value, 'was modified');
+			const requestInfo = describeApiRequest(resource, 'patch', name);
+			const response = await connection.write({method: 'PATCH', path: `${buildObjectPath(resource, name)}?fieldManager=${triageFieldManager}`, text: JSON.stringify(buildJsonPatch(live, content))});
+			if (response.ok && response.value.status === 409) {
+				return createObjectChangedError(target.value, 'was modified');
 			}
 
-			const refusal = sent.ok ? refused(sent.value, asked, target.value) : sent.problem;
-			if (refusal === null) {
-				const written = sent.ok ? objectIn(sent.value, {resource, verb: 'patch', name}, connection.server) : sent;
-				return written.ok ? written : findOut(sentFor(target.value), written.problem, now => liveObjectOf(now)?.uid === uid && standingIn(now, content) === 'as-written' ? ok(now) : null);
+			const writeError = response.ok ? checkWriteResponse(response.value, requestInfo, target.value) : response.problem;
+			if (writeError === null) {
+				const written = response.ok ? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server) : response;
+				return written.ok ? written : resolveWriteOutcome(createWriteVerifier(target.value), written.problem, current => parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null);
 			}
 
-			if (refusal.code === 'not-found') {
-				return movedProblem(target.value, 'was deleted');
+			if (writeError.code === 'not-found') {
+				return createObjectChangedError(target.value, 'was deleted');
 			}
 
 			// A failed `test` operation and a validation error have the same status. Rereading the resource
 			// distinguishes them.
-			const isRefused = sent.ok && sent.value.status < 500;
-			return isOpen(refusal)
-				? findOut(sentFor(target.value), refusal, now => !isRefused && liveObjectOf(now)?.uid === uid && standingIn(now, content) === 'as-written' ? ok(now) : null)
-				: {ok: false, problem: refusal};
+			const isRejected = response.ok && response.value.status < 500;
+			return isWriteOutcomeUnknown(writeError)
+				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current => !isRejected && parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null)
+				: {ok: false, problem: writeError};
 		},
 		async remove(live, propagation) {
-			const target = await targetOf(live);
+			const target = await resolveTarget(live);
 			if (!target.ok) {
 				return target;
 			}
@@ -128,26 +128,26 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Kind
 				preconditions: {uid, resourceVersion},
 				propagationPolicy: propagation,
 			};
-			const sent = await connection.write({method: 'DELETE', path: objectPath(resource, name), text: JSON.stringify(options)});
-			if (sent.ok && sent.value.status === 409) {
-				return movedProblem(target.value, 'was modified');
+			const response = await connection.write({method: 'DELETE', path: buildObjectPath(resource, name), text: JSON.stringify(options)});
+			if (response.ok && response.value.status === 409) {
+				return createObjectChangedError(target.value, 'was modified');
 			}
 
-			const denied = sent.ok ? refused(sent.value, askedAbout(resource, 'delete', name), target.value) : sent.problem;
-			if (denied?.code === 'not-found') {
-				return movedProblem(target.value, 'was deleted');
+			const requestError = response.ok ? checkWriteResponse(response.value, describeApiRequest(resource, 'delete', name), target.value) : response.problem;
+			if (requestError?.code === 'not-found') {
+				return createObjectChangedError(target.value, 'was deleted');
 			}
 
-			const refusal = denied ?? (sent.ok ? deletionRefusal(sent.value, connection.server) : null);
-			if (refusal === null) {
+			const writeError = requestError ?? (response.ok ? checkDeleteResponse(response.value, connection.server) : null);
+			if (writeError === null) {
 				return ok(null);
 			}
 
-			const isRefused = sent.ok && denied !== null && sent.value.status < 500;
-			const isLeaving = (now: JsonValue): boolean => liveObjectOf(now)?.uid !== uid || (isApiObject(now) && textAt(objectAt(now, 'metadata'), 'deletionTimestamp') !== null);
-			return isOpen(refusal)
-				? findOut(sentFor(target.value), refusal, now => !isRefused && isLeaving(now) ? ok(null) : null)
-				: {ok: false, problem: refusal};
+			const isRejected = response.ok && requestError !== null && response.value.status < 500;
+			const isDeletedOrTerminating = (current: JsonValue): boolean => parseLiveObjectMetadata(current)?.uid !== uid || (isApiObject(current) && getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
+			return isWriteOutcomeUnknown(writeError)
+				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current => !isRejected && isDeletedOrTerminating(current) ? ok(null) : null)
+				: {ok: false, problem: writeError};
 		},
 	};
 };

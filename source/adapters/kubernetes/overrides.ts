@@ -2,7 +2,7 @@ import path from 'node:path';
 import type {SessionOptions} from '../../ports/session-options.ts';
 
 /** Settings from flags and `HELM_KUBE*` variables that override the kubeconfig. Unset values are null or empty. */
-export type Overrides = {
+export type KubeconfigOverrides = {
 	readonly context: string | null;
 	readonly server: string | null;
 	readonly token: string | null;
@@ -16,9 +16,9 @@ export type Overrides = {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
+const goTrueValues: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 
-const trimmed = (list: string): string => {
+const trimCommasAndSpaces = (list: string): string => {
 	const parts = list.split(',');
 	const first = parts.findIndex(part => part.trim() !== '');
 	const last = parts.findLastIndex(part => part.trim() !== '');
@@ -31,22 +31,22 @@ const trimmed = (list: string): string => {
  *
  * Flags take precedence over variables.
  */
-export const readOverrides = ({context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>, environment: Environment): Overrides => {
-	const said = (name: string): string | null => {
+export const readKubeconfigOverrides = ({context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>, environment: Environment): KubeconfigOverrides => {
+	const readVariable = (name: string): string | null => {
 		const value = environment[name] ?? '';
 		return value === '' ? null : value;
 	};
 
-	const caFile = said('HELM_KUBECAFILE');
-	const groups = trimmed(environment['HELM_KUBEASGROUPS'] ?? '');
+	const caFile = readVariable('HELM_KUBECAFILE');
+	const groups = trimCommasAndSpaces(environment['HELM_KUBEASGROUPS'] ?? '');
 	return {
-		context: context === null || context === '' ? said('HELM_KUBECONTEXT') : context,
-		server: said('HELM_KUBEAPISERVER'),
-		token: said('HELM_KUBETOKEN'),
-		asUser: (asUser === '' ? null : asUser) ?? said('HELM_KUBEASUSER'),
+		context: context === null || context === '' ? readVariable('HELM_KUBECONTEXT') : context,
+		server: readVariable('HELM_KUBEAPISERVER'),
+		token: readVariable('HELM_KUBETOKEN'),
+		asUser: (asUser === '' ? null : asUser) ?? readVariable('HELM_KUBEASUSER'),
 		asGroups: asGroups.length > 0 || groups === '' ? asGroups : groups.split(','),
 		caFile: caFile === null ? null : path.resolve(caFile),
-		insecure: trueWords.has(environment['HELM_KUBEINSECURE_SKIP_TLS_VERIFY'] ?? ''),
-		tlsServerName: said('HELM_KUBETLS_SERVER_NAME'),
+		insecure: goTrueValues.has(environment['HELM_KUBEINSECURE_SKIP_TLS_VERIFY'] ?? ''),
+		tlsServerName: readVariable('HELM_KUBETLS_SERVER_NAME'),
 	};
 };

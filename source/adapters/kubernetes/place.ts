@@ -1,16 +1,16 @@
 import path from 'node:path';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {chooseContext, resolveAccess, validateAccess, type Access} from './access.ts';
+import {chooseContext, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
 import {resolveDriver} from './driver.ts';
-import {pinHelm, type HelmPin} from './helm-pin.ts';
-import {inClusterAccess, inClusterNamespace, inClusterPossible, serviceAccountFolder} from './in-cluster.ts';
-import {kubeconfigSource, loadKubeconfig, type KubeconfigSource} from './kubeconfig-files.ts';
-import {readOverrides} from './overrides.ts';
+import {buildHelmConnectionSettings, type HelmConnectionSettings} from './helm-pin.ts';
+import {buildInClusterAccess, readInClusterNamespace, isRunningInCluster, serviceAccountFolder} from './in-cluster.ts';
+import {resolveKubeconfigSource, loadKubeconfig, type KubeconfigSource} from './kubeconfig-files.ts';
+import {readKubeconfigOverrides} from './overrides.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Command-line flags that select the cluster. Omitted flags are null. */
-export type PlaceFlags = {
+export type ClusterSelectionFlags = {
 	readonly kubeconfig: string | null;
 	readonly context: string | null;
 	readonly asUser?: string | null;
@@ -21,7 +21,7 @@ export type PlaceFlags = {
 };
 
 /** The session's cluster, namespace and storage driver, resolved once for all API requests and Helm processes. */
-export type KubernetesPlace = {
+export type KubernetesTarget = {
 	/** Null in a pod without a kubeconfig, or when only `HELM_KUBEAPISERVER` selects the cluster. */
 	readonly context: string | null;
 	readonly server: string;
@@ -34,14 +34,14 @@ export type KubernetesPlace = {
 	readonly user: string | null;
 	/** Absolute paths of the loaded kubeconfig files. */
 	readonly kubeconfigFiles: readonly string[];
-	readonly access: Access;
-	readonly helm: HelmPin;
+	readonly access: ClusterAccess;
+	readonly helm: HelmConnectionSettings;
 };
 
-type Looked = {readonly source: KubeconfigSource; readonly files: readonly string[]; readonly contexts: readonly string[]};
+type KubeconfigSearch = {readonly source: KubeconfigSource; readonly files: readonly string[]; readonly contexts: readonly string[]};
 
 /** Reports which locations were searched and how to select a cluster. */
-const nowhere = ({source, files, contexts}: Looked): Result<never> => {
+const createNoClusterError = ({source, files, contexts}: KubeconfigSearch): Result<never> => {
 	if (files.length > 0) {
 		return fail(
 			'kubeconfig-invalid',
@@ -51,19 +51,19 @@ const nowhere = ({source, files, contexts}: Looked): Result<never> => {
 	}
 
 	const paths = source.paths.join(', ');
-	const atHome = source.paths.length === 0 ? 'KUBECONFIG and HOME are not set' : `${paths} does not exist, KUBECONFIG is not set`;
-	const looked = source.from === 'KUBECONFIG' ? `KUBECONFIG points to ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist` : atHome;
+	const homeReason = source.paths.length === 0 ? 'KUBECONFIG and HOME are not set' : `${paths} does not exist, KUBECONFIG is not set`;
+	const reason = source.from === 'KUBECONFIG' ? `KUBECONFIG points to ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist` : homeReason;
 	return fail(
 		'kubeconfig-invalid',
-		`No cluster is configured: ${looked}, and no in-cluster service account was found.`,
+		`No cluster is configured: ${reason}, and no in-cluster service account was found.`,
 		'Set KUBECONFIG or pass --kubeconfig; --from PATH reads a dump of release Secrets, and --demo needs no cluster.',
 	);
 };
 
 /** Namespace names are DNS labels. */
-const isNamespace = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v.test(name);
+const isValidNamespaceName = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v.test(name);
 
-type ChosenNamespace = Pick<KubernetesPlace, 'namespace' | 'allNamespaces'>;
+type NamespaceSelection = Pick<KubernetesTarget, 'namespace' | 'allNamespaces'>;
 
 /**
  * Resolves the default namespace and whether lists cover all namespaces.
@@ -71,12 +71,12 @@ type ChosenNamespace = Pick<KubernetesPlace, 'namespace' | 'allNamespaces'>;
  * Helm consumes `-n` and always sets `HELM_NAMESPACE` for plugins, so that variable counts as an explicit choice only
  * if it differs from the context's namespace.
  */
-const chooseNamespace = (flags: PlaceFlags, environment: Environment, ofContext: string): Result<ChosenNamespace> => {
-	const ofHelm = environment['HELM_NAMESPACE'] ?? '';
-	const asked = flags.namespace ?? (ofHelm === '' || ofHelm === ofContext ? null : ofHelm);
-	const namespace = asked ?? ofContext;
-	return isNamespace(namespace)
-		? ok({namespace, allNamespaces: flags.allNamespaces || asked === null})
+const chooseNamespace = (flags: ClusterSelectionFlags, environment: Environment, contextNamespace: string): Result<NamespaceSelection> => {
+	const helmNamespace = environment['HELM_NAMESPACE'] ?? '';
+	const requested = flags.namespace ?? (helmNamespace === '' || helmNamespace === contextNamespace ? null : helmNamespace);
+	const namespace = requested ?? contextNamespace;
+	return isValidNamespaceName(namespace)
+		? ok({namespace, allNamespaces: flags.allNamespaces || requested === null})
 		: fail(
 			'usage',
 			`Invalid namespace "${namespace}": use only lowercase letters, digits and hyphens.`,
@@ -90,30 +90,30 @@ const chooseNamespace = (flags: PlaceFlags, environment: Environment, ofContext:
  *
  * Errors: `kubeconfig-invalid`, `driver-unsupported`, `usage` (invalid namespace).
  */
-export const resolvePlace = (flags: PlaceFlags, environment: Environment, accountFolder: string = serviceAccountFolder): Result<KubernetesPlace> => {
+export const resolveKubernetesTarget = (flags: ClusterSelectionFlags, environment: Environment, accountFolder: string = serviceAccountFolder): Result<KubernetesTarget> => {
 	const driver = resolveDriver(flags.driver, environment);
 	if (!driver.ok) {
 		return driver;
 	}
 
-	const source = kubeconfigSource(flags.kubeconfig, environment);
+	const source = resolveKubeconfigSource(flags.kubeconfig, environment);
 	const loaded = loadKubeconfig(source);
 	if (!loaded.ok) {
 		return loaded;
 	}
 
 	const {config, files} = loaded.value;
-	const overrides = readOverrides(flags, environment);
+	const overrides = readKubeconfigOverrides(flags, environment);
 	const chosen = chooseContext(config, overrides);
 	if (!chosen.ok) {
 		return chosen;
 	}
 
 	const context = chosen.value;
-	const isNamed = context !== null || overrides.server !== null;
-	const inPod = inClusterPossible(environment, accountFolder);
-	if (!isNamed && !inPod) {
-		return nowhere({
+	const isClusterSelected = context !== null || overrides.server !== null;
+	const inPod = isRunningInCluster(environment, accountFolder);
+	if (!isClusterSelected && !inPod) {
+		return createNoClusterError({
 			source,
 			files,
 			contexts: config.contexts.keys().toArray(),
@@ -122,13 +122,13 @@ export const resolvePlace = (flags: PlaceFlags, environment: Environment, accoun
 
 	// As in client-go, a context without a cluster (one that only sets a namespace) falls back to the pod's service account.
 	const hasServer = (overrides.server ?? config.clusters.get(config.contexts.get(context ?? '')?.cluster ?? '')?.server ?? null) !== null;
-	const access = inPod && !hasServer ? validateAccess(inClusterAccess(environment, accountFolder, overrides), 'The service account') : resolveAccess(config, context, overrides);
+	const access = inPod && !hasServer ? validateAccess(buildInClusterAccess(environment, accountFolder, overrides), 'The service account') : resolveAccess(config, context, overrides);
 	if (!access.ok) {
 		return access;
 	}
 
-	const ofContext = context === null ? null : config.contexts.get(context)!.namespace;
-	const namespace = chooseNamespace(flags, environment, ofContext ?? (inPod ? inClusterNamespace(environment, accountFolder) : null) ?? 'default');
+	const contextNamespace = context === null ? null : config.contexts.get(context)!.namespace;
+	const namespace = chooseNamespace(flags, environment, contextNamespace ?? (inPod ? readInClusterNamespace(environment, accountFolder) : null) ?? 'default');
 	return namespace.ok
 		? ok({
 			...namespace.value,
@@ -138,7 +138,7 @@ export const resolvePlace = (flags: PlaceFlags, environment: Environment, accoun
 			user: access.value.username,
 			kubeconfigFiles: files,
 			access: access.value,
-			helm: pinHelm({
+			helm: buildHelmConnectionSettings({
 				environment,
 				overrides,
 				context,

@@ -1,16 +1,16 @@
 import {Buffer} from 'node:buffer';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import {endOf} from '../../core/text/end-of.ts';
+import {takeLastLinesByBytes} from '../../core/text/end-of.ts';
 import type {LogQuery} from '../../ports/cluster.ts';
 import type {Connection} from './connection.ts';
 import {isPathSegment} from './path-segment.ts';
-import {refusalOf, type Asked} from './refusal.ts';
+import {checkResponseStatus, type ApiRequestInfo} from './refusal.ts';
 
 /** The API's `limitBytes` drops the newest lines, so it is set high and only guards against extremely long lines. */
-const mostBytes = 4 * 1024 * 1024;
+const maxLogResponseBytes = 4 * 1024 * 1024;
 
 /** A trailing newline does not produce an empty last line. */
-const linesOf = (text: string): readonly string[] => text === '' ? [] : text.replace(/\n$/v, '').split('\n').map(line => line.replace(/\r$/v, ''));
+const splitLogLines = (text: string): readonly string[] => text === '' ? [] : text.replace(/\n$/v, '').split('\n').map(line => line.replace(/\r$/v, ''));
 
 /**
  * Returns the tail of a container's log, oldest line first, or null if there is no log.
@@ -20,12 +20,12 @@ const linesOf = (text: string): readonly string[] => text === '' ? [] : text.rep
  *
  * Errors: connection errors, `forbidden` for `get pods/log`, `server-error` if the node is unreachable.
  */
-export const podLog = async (connection: Connection, {namespace, pod, container, previous, lines, bytes}: LogQuery, signal: AbortSignal): Promise<Result<readonly string[] | null>> => {
+export const fetchPodLog = async (connection: Connection, {namespace, pod, container, previous, lines, bytes}: LogQuery, signal: AbortSignal): Promise<Result<readonly string[] | null>> => {
 	if (![namespace, pod].every(isPathSegment)) {
 		return ok(null);
 	}
 
-	const asked: Asked = {
+	const requestInfo: ApiRequestInfo = {
 		verb: 'get',
 		resource: 'pods/log',
 		title: `logs for pod ${pod}, container`,
@@ -37,27 +37,27 @@ export const podLog = async (connection: Connection, {namespace, pod, container,
 			container,
 			previous: String(previous),
 			tailLines: String(tail),
-			limitBytes: String(mostBytes),
+			limitBytes: String(maxLogResponseBytes),
 		});
-		const answered = await connection.get(`/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/log?${query.toString()}`, '*/*', signal, null);
-		if (!answered.ok) {
-			return answered;
+		const response = await connection.get(`/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/log?${query.toString()}`, '*/*', signal, null);
+		if (!response.ok) {
+			return response;
 		}
 
-		const {status, text} = answered.value;
+		const {status, text} = response.value;
 		// A 400 means that the container has not started, has no previous instance, or does not exist (verified on
 		// Kubernetes 1.37.2).
 		if (status === 404 || status === 400) {
 			return ok(null);
 		}
 
-		const refusal = refusalOf(answered.value, asked, connection.server);
-		if (refusal !== null) {
-			return {ok: false, problem: refusal};
+		const apiError = checkResponseStatus(response.value, requestInfo, connection.server);
+		if (apiError !== null) {
+			return {ok: false, problem: apiError};
 		}
 
-		if (tail <= 1 || Buffer.byteLength(text) < mostBytes) {
-			return ok(endOf(linesOf(text), bytes));
+		if (tail <= 1 || Buffer.byteLength(text) < maxLogResponseBytes) {
+			return ok(takeLastLinesByBytes(splitLogLines(text), bytes));
 		}
 	}
 };

@@ -1,14 +1,14 @@
-import type {Problem} from '../../core/problem/problem.ts';
+import type {AppError} from '../../core/problem/problem.ts';
 
 /**
  * Carries an AppError through the Kubernetes client, whose authenticators can only report failure by throwing. The
  * request sender unwraps it.
  */
-export class ProblemError extends Error {
+export class AuthenticatorError extends Error {
 	override readonly name = 'AuthenticatorError';
-	readonly problem: Problem;
+	readonly problem: AppError;
 
-	constructor(problem: Problem) {
+	constructor(problem: AppError) {
 		super(problem.message);
 		this.problem = problem;
 	}

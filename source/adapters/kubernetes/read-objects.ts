@@ -3,49 +3,49 @@ import type {ObjectName} from '../../core/manifest/address.ts';
 import {fail} from '../../core/problem/problem.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import type {Connection} from './connection.ts';
-import {absent, type Answered} from './get-object.ts';
-import type {Kinds} from './kinds.ts';
+import {absentObjectResult, type ObjectReadResult} from './get-object.ts';
+import type {DiscoveryCache} from './kinds.ts';
 import {isPathSegment} from './path-segment.ts';
-import {readGroups} from './read-groups.ts';
-import {collectionPath, type Resource} from './resource.ts';
+import {readObjectBatches} from './read-groups.ts';
+import {buildCollectionPath, type ResourceCollection} from './resource.ts';
 
-type Reading = {
+type ObjectReadContext = {
 	readonly connection: Connection;
-	readonly kinds: Kinds;
+	readonly kinds: DiscoveryCache;
 	readonly limit: LimitFunction;
 	/** The default for namespaced resources that do not specify a namespace. */
 	readonly namespace: string;
 };
 
 /** Reads each target once. A result is null if its kind is in cached discovery but is no longer served. */
-const readOnce = async (reading: Reading, targets: readonly ObjectName[], signal: AbortSignal): Promise<ReadonlyArray<Answered | null>> => {
-	const finder = await reading.kinds.finder(targets, signal);
+const readObjectsOnce = async (context: ObjectReadContext, targets: readonly ObjectName[], signal: AbortSignal): Promise<ReadonlyArray<ObjectReadResult | null>> => {
+	const finder = await context.kinds.finder(targets, signal);
 	if (!finder.ok) {
 		return targets.map(() => finder);
 	}
 
-	const groups = new Map<string, {readonly resource: Resource; readonly names: Set<string>}>();
-	const places = targets.map((target): Answered | string => {
+	const groups = new Map<string, {readonly resource: ResourceCollection; readonly names: Set<string>}>();
+	const resultsOrKeys = targets.map((target): ObjectReadResult | string => {
 		const found = finder.value(target);
 		if (!found.ok) {
 			return found;
 		}
 
-		const namespace = found.value?.namespaced === true ? target.namespace ?? reading.namespace : null;
+		const namespace = found.value?.namespaced === true ? target.namespace ?? context.namespace : null;
 		if (found.value === null || ![target.name, ...namespace === null ? [] : [namespace]].every(isPathSegment)) {
-			return absent;
+			return absentObjectResult;
 		}
 
-		const resource: Resource = {served: found.value, namespace};
-		const key = collectionPath(resource);
+		const resource: ResourceCollection = {served: found.value, namespace};
+		const key = buildCollectionPath(resource);
 		const group = groups.get(key) ?? {resource, names: new Set()};
 		group.names.add(target.name);
 		groups.set(key, group);
 		return key;
 	});
-	const answers = await readGroups(reading.connection, reading.limit, groups.values().map(({resource, names}) => ({resource, names: [...names]})).toArray(), signal);
-	const byKey = new Map(groups.keys().map((key, index) => [key, answers[index]!]));
-	return places.map((place, index) => typeof place === 'string' ? byKey.get(place)!.get(targets[index]!.name) ?? null : place);
+	const batchResults = await readObjectBatches(context.connection, context.limit, groups.values().map(({resource, names}) => ({resource, names: [...names]})).toArray(), signal);
+	const byKey = new Map(groups.keys().map((key, index) => [key, batchResults[index]!]));
+	return resultsOrKeys.map((resultOrKey, index) => typeof resultOrKey === 'string' ? byKey.get(resultOrKey)!.get(targets[index]!.name) ?? null : resultOrKey);
 };
 
 /**
@@ -55,15 +55,15 @@ const readOnce = async (reading: Reading, targets: readonly ObjectName[], signal
  * are those whose list fails. If a cached kind is no longer served, discovery is refreshed and the read is retried
  * once.
  */
-export const readObjects = async (reading: Reading, targets: readonly ObjectName[], signal: AbortSignal): ReturnType<Cluster['read']> => {
-	const first = await readOnce(reading, targets, signal);
-	const moved = targets.filter((_, index) => first[index] === null);
-	if (moved.length === 0) {
-		return first as readonly Answered[];
+export const readObjects = async (context: ObjectReadContext, targets: readonly ObjectName[], signal: AbortSignal): ReturnType<Cluster['read']> => {
+	const first = await readObjectsOnce(context, targets, signal);
+	const staleTargets = targets.filter((_, index) => first[index] === null);
+	if (staleTargets.length === 0) {
+		return first as readonly ObjectReadResult[];
 	}
 
-	reading.kinds.forget();
-	const again = await readOnce(reading, moved, signal);
-	const second = again.map((answer, index): Answered => answer ?? fail('server-error', `API discovery lists ${moved[index]!.kind} (${moved[index]!.apiVersion}), but the server did not recognize that kind when reading ${moved[index]!.name}.`, 'Its CRD may have just been removed. Try again in a moment.'));
-	return first.map(answer => answer ?? second.shift()!);
+	context.kinds.forget();
+	const retried = await readObjectsOnce(context, staleTargets, signal);
+	const second = retried.map((result, index): ObjectReadResult => result ?? fail('server-error', `API discovery lists ${staleTargets[index]!.kind} (${staleTargets[index]!.apiVersion}), but the server did not recognize that kind when reading ${staleTargets[index]!.name}.`, 'Its CRD may have just been removed. Try again in a moment.'));
+	return first.map(result => result ?? second.shift()!);
 };

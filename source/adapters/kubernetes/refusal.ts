@@ -1,9 +1,9 @@
 import type {V1Status} from '@kubernetes/client-node';
-import {fail, type Problem} from '../../core/problem/problem.ts';
-import type {Answer} from './answer.ts';
+import {fail, type AppError} from '../../core/problem/problem.ts';
+import type {ApiResponse} from './answer.ts';
 
 /** Describes an API request for error messages. */
-export type Asked = {
+export type ApiRequestInfo = {
 	readonly verb: 'get' | 'list' | 'patch' | 'update' | 'create' | 'delete';
 	/** The plural name with its API group, such as `deployments.apps`. */
 	readonly resource: string;
@@ -14,7 +14,7 @@ export type Asked = {
 	readonly name: string | null;
 };
 
-type Status = {
+type ApiStatus = {
 	readonly message: string | null;
 	readonly reason: string | null;
 	/** The affected resource. Null if there is none, as when the kind is not served. */
@@ -22,7 +22,7 @@ type Status = {
 };
 
 /** Parses a Kubernetes Status object. Missing or invalid fields are null. */
-export const statusOf = (text: string): Status => {
+export const parseApiStatus = (text: string): ApiStatus => {
 	try {
 		const status = JSON.parse(text) as V1Status | null;
 		return {
@@ -35,39 +35,39 @@ export const statusOf = (text: string): Status => {
 	}
 };
 
-const whereOf = ({namespace, name, verb}: Asked): string => namespace === null
+const describeRequestScope = ({namespace, name, verb}: ApiRequestInfo): string => namespace === null
 	? (verb === 'list' && name === null ? 'in all namespaces' : '')
 	: `in namespace ${namespace}`;
 
-const objectOf = (asked: Asked): string => [asked.title, asked.name ?? '', whereOf(asked)].filter(part => part !== '').join(' ');
+const describeRequestTarget = (requestInfo: ApiRequestInfo): string => [requestInfo.title, requestInfo.name ?? '', describeRequestScope(requestInfo)].filter(part => part !== '').join(' ');
 
 /** An RBAC denial without a reason. Our own message already gives its user, verb, resource and namespace. */
-const plainDenial = /^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
+const plainRbacDenialPattern = /^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
 
-const maxQuotedLength = 1000;
+const maxServerMessageLength = 1000;
 
 /** The message of a Status, or the plain text that an authenticating proxy sends in its place. */
-const serverMessage = ({text}: Answer): string | null => {
+const extractServerMessage = ({text}: ApiResponse): string | null => {
 	const plain = text.trim();
-	return (statusOf(text).message ?? (plain === '' || plain === '{}' || plain.startsWith('<') ? null : plain))?.slice(0, maxQuotedLength) ?? null;
+	return (parseApiStatus(text).message ?? (plain === '' || plain === '{}' || plain.startsWith('<') ? null : plain))?.slice(0, maxServerMessageLength) ?? null;
 };
 
-const quote = (message: string | null): string => message === null ? '' : ` Server message: ${message}${message.endsWith('.') ? '' : '.'}`;
+const quoteServerMessage = (message: string | null): string => message === null ? '' : ` Server message: ${message}${message.endsWith('.') ? '' : '.'}`;
 
-const forbidden = (asked: Asked, message: string | null): Problem => {
+const createForbiddenError = (requestInfo: ApiRequestInfo, message: string | null): AppError => {
 	// `secrets is forbidden: User "nobody" cannot list resource "secrets" in API group "" …` (seen on 1.37.2)
 	const user = /User "(?<user>[^"]*)"/v.exec(message ?? '')?.groups?.['user'] ?? null;
-	if (message !== null && !message.includes(` cannot ${asked.verb} `)) {
+	if (message !== null && !message.includes(` cannot ${requestInfo.verb} `)) {
 		// A proxy, an admission policy or a denied impersonation: granting this verb would not help.
-		return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: access was denied.${quote(message)}`, 'Resolve what the server reports, or choose another context with --context.').problem;
+		return fail('forbidden', `Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: access was denied.${quoteServerMessage(message)}`, 'Resolve what the server reports, or choose another context with --context.').problem;
 	}
 
-	const who = user === null ? 'your user' : `user "${user}"`;
-	const there = asked.namespace === null ? (asked.verb === 'list' ? ' across the cluster' : '') : ' in that namespace';
-	const right = `${asked.verb} ${asked.resource}${asked.namespace === null ? '' : ` in ${asked.namespace}`}`;
-	return fail('forbidden', `Cannot ${asked.verb} ${objectOf(asked)}: ${who} lacks permission to ${asked.verb} ${asked.resource}${there}.${plainDenial.test(message ?? '') ? '' : quote(message)}`, user === 'system:anonymous'
+	const subject = user === null ? 'your user' : `user "${user}"`;
+	const scope = requestInfo.namespace === null ? (requestInfo.verb === 'list' ? ' across the cluster' : '') : ' in that namespace';
+	const permission = `${requestInfo.verb} ${requestInfo.resource}${requestInfo.namespace === null ? '' : ` in ${requestInfo.namespace}`}`;
+	return fail('forbidden', `Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: ${subject} lacks permission to ${requestInfo.verb} ${requestInfo.resource}${scope}.${plainRbacDenialPattern.test(message ?? '') ? '' : quoteServerMessage(message)}`, user === 'system:anonymous'
 		? 'The server did not recognize any credentials. Sign in, or check the context\'s user.'
-		: `Request RBAC permission to ${right}, or choose another context with --context${asked.namespace === null && asked.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
+		: `Request RBAC permission to ${permission}, or choose another context with --context${requestInfo.namespace === null && requestInfo.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
 };
 
 /**
@@ -76,8 +76,8 @@ const forbidden = (asked: Asked, message: string | null): Problem => {
  * 401 is `unauthorized`, 403 is `forbidden` with the missing permission, and 404 for a named resource is `not-found`.
  * Other statuses default to `server-error`.
  */
-export const refusalOf = (answer: Answer, asked: Asked, server: string): Problem | null => {
-	const {status} = answer;
+export const checkResponseStatus = (response: ApiResponse, requestInfo: ApiRequestInfo, server: string): AppError | null => {
+	const {status} = response;
 	if (status >= 200 && status < 300) {
 		return null;
 	}
@@ -85,26 +85,26 @@ export const refusalOf = (answer: Answer, asked: Asked, server: string): Problem
 	if (status === 401) {
 		return fail(
 			'unauthorized',
-			`The cluster at ${server} does not accept your credentials.${quote(serverMessage(answer))}`,
+			`The cluster at ${server} does not accept your credentials.${quoteServerMessage(extractServerMessage(response))}`,
 			'They may have expired, or belong to another cluster: sign in again, or choose another context with --context.',
 		).problem;
 	}
 
-	const {message} = statusOf(answer.text);
+	const {message} = parseApiStatus(response.text);
 	if (status === 403) {
-		return forbidden(asked, serverMessage(answer));
+		return createForbiddenError(requestInfo, extractServerMessage(response));
 	}
 
-	if (status === 400 && answer.text.includes('HTTP request to an HTTPS server')) {
+	if (status === 400 && response.text.includes('HTTP request to an HTTPS server')) {
 		return fail('unreachable', `The server at ${server} requires HTTPS, but its address uses http://.`, 'Change the server address in the kubeconfig to start with https://.').problem;
 	}
 
-	const says = message === null ? '' : `: ${message}`;
+	const detail = message === null ? '' : `: ${message}`;
 
 	if (status === 404) {
-		return asked.name !== null && asked.verb !== 'list' && asked.verb !== 'create'
-			? fail('not-found', `${objectOf(asked)} was not found.`).problem
-			: fail('server-error', `The server at ${server} returned 404 for ${asked.title}${says}.`, 'Check the server address in the kubeconfig: a path prefix may be missing.').problem;
+		return requestInfo.name !== null && requestInfo.verb !== 'list' && requestInfo.verb !== 'create'
+			? fail('not-found', `${describeRequestTarget(requestInfo)} was not found.`).problem
+			: fail('server-error', `The server at ${server} returned 404 for ${requestInfo.title}${detail}.`, 'Check the server address in the kubeconfig: a path prefix may be missing.').problem;
 	}
 
 	if (status >= 300 && status < 400) {
@@ -117,7 +117,7 @@ export const refusalOf = (answer: Answer, asked: Asked, server: string): Problem
 
 	return fail(
 		'server-error',
-		`The cluster at ${server} could not ${asked.verb} ${objectOf(asked)} (status ${status})${says}${says.endsWith('.') ? '' : '.'}`,
+		`The cluster at ${server} could not ${requestInfo.verb} ${describeRequestTarget(requestInfo)} (status ${status})${detail}${detail.endsWith('.') ? '' : '.'}`,
 		status === 429 || status >= 500 ? 'Try again in a moment. If the error persists, check the health of the control plane.' : null,
 	).problem;
 };

@@ -1,5 +1,5 @@
-import {fileErrorCode} from '../../core/problem/file-error.ts';
-import type {Exchanged} from './exchange.ts';
+import {getFileErrorCode} from '../../core/problem/file-error.ts';
+import type {HttpResult} from './exchange.ts';
 
 /** Client-go's limit, for `Retry-After` and reset connections. */
 const maxRetries = 10;
@@ -7,7 +7,7 @@ const maxRetriesWithoutRetryAfter = 3;
 const resetDelayMs = 250;
 
 // Caps `Retry-After`, because a user is waiting.
-const longestWait = 10_000;
+const maxRetryDelayMs = 10_000;
 
 /**
  * Returns the delay before retrying a read, or null if it should not be retried.
@@ -15,7 +15,7 @@ const longestWait = 10_000;
  * Retries 429, 502, 503 and 504, and like client-go any 5xx with `Retry-After`. A failure on a reused connection is
  * retried immediately, because servers close idle ones. A reset on a new connection is retried after a pause.
  */
-export const retryDelay = (outcome: Exchanged, attempt: number): number | null => {
+export const getReadRetryDelayMs = (outcome: HttpResult, attempt: number): number | null => {
 	if (attempt > maxRetries) {
 		return null;
 	}
@@ -25,20 +25,20 @@ export const retryDelay = (outcome: Exchanged, attempt: number): number | null =
 			return null;
 		}
 
-		const isReset = ['ECONNRESET', 'EPIPE'].includes(fileErrorCode(outcome.error) ?? '');
+		const isReset = ['ECONNRESET', 'EPIPE'].includes(getFileErrorCode(outcome.error) ?? '');
 		return outcome.reused ? 0 : (isReset ? resetDelayMs : null);
 	}
 
-	const named = outcome.headers['retry-after'];
-	const seconds = named !== undefined && /^\d{1,6}$/v.test(named) ? Number(named) : null;
-	const busy = seconds === null
+	const retryAfter = outcome.headers['retry-after'];
+	const seconds = retryAfter !== undefined && /^\d{1,6}$/v.test(retryAfter) ? Number(retryAfter) : null;
+	const isRetryable = seconds === null
 		? [429, 502, 503, 504].includes(outcome.status) && attempt <= maxRetriesWithoutRetryAfter
 		: outcome.status === 429 || outcome.status >= 500;
-	return busy ? Math.min(seconds === null ? 250 * (2 ** (attempt - 1)) : seconds * 1000, longestWait) : null;
+	return isRetryable ? Math.min(seconds === null ? 250 * (2 ** (attempt - 1)) : seconds * 1000, maxRetryDelayMs) : null;
 };
 
 /**
  * Returns the delay before retrying a write, or null if it should not be retried. Only a 429 guarantees that the server
  * did not process it; other failures require rereading the resource.
  */
-export const writeDelay = (outcome: Exchanged, attempt: number): number | null => outcome.ok && outcome.status === 429 ? retryDelay(outcome, attempt) : null;
+export const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | null => outcome.ok && outcome.status === 429 ? getReadRetryDelayMs(outcome, attempt) : null;

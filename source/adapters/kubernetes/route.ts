@@ -1,11 +1,11 @@
 import http from 'node:http';
 import https from 'node:https';
 import tls from 'node:tls';
-import {proxyCredentials} from './proxy-credentials.ts';
+import {buildProxyAuthHeaders} from './proxy-credentials.ts';
 import {createTunnelAgent} from './tunnel-agent.ts';
 
 /** The host, agent, path prefix and headers used to reach the server, directly or through a proxy. */
-export type Route = {
+export type HttpTransport = {
 	readonly secure: boolean;
 	readonly host: string;
 	readonly port: number;
@@ -19,23 +19,23 @@ export type Route = {
 /** Leaves room for concurrent resource reads alongside the two lists of release records. */
 export const maxSockets = 12;
 
-const bare = (hostname: string): string => hostname.replaceAll(/[\[\]]/gv, '');
+const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[\]]/gv, '');
 
 /**
  * Creates a direct or proxied transport with one keep-alive agent.
  *
  * Certificates are set per request, not on the agent, so that renewed ones take effect immediately.
  */
-export const createRoute = (server: URL, proxy: URL | null, timeout: number, tlsServerName: string | null = null): Route => {
+export const createHttpTransport = (server: URL, proxy: URL | null, timeout: number, tlsServerName: string | null = null): HttpTransport => {
 	const secure = server.protocol === 'https:';
 	const options: https.AgentOptions = {
 		keepAlive: true,
 		maxSockets,
 		...secure && tlsServerName !== null && {checkServerIdentity: (_host, certificate) => tls.checkServerIdentity(tlsServerName, certificate)},
 	};
-	const direct: Route = {
+	const direct: HttpTransport = {
 		secure,
-		host: bare(server.hostname),
+		host: stripHostBrackets(server.hostname),
 		port: Number(server.port === '' ? (secure ? 443 : 80) : server.port),
 		agent: secure ? new https.Agent(options) : new http.Agent(options),
 		base: '',
@@ -56,10 +56,10 @@ export const createRoute = (server: URL, proxy: URL | null, timeout: number, tls
 	const proxySecure = proxy.protocol === 'https:';
 	return {
 		secure: proxySecure,
-		host: bare(proxy.hostname),
+		host: stripHostBrackets(proxy.hostname),
 		port: Number(proxy.port === '' ? (proxySecure ? 443 : 80) : proxy.port),
 		agent: proxySecure ? new https.Agent(options) : direct.agent,
 		base: server.origin,
-		headers: {host: server.host, ...proxyCredentials(proxy)},
+		headers: {host: server.host, ...buildProxyAuthHeaders(proxy)},
 	};
 };

@@ -3,7 +3,7 @@ import process from 'node:process';
 import {setImmediate as nextTurn, setTimeout as delay} from 'node:timers/promises';
 
 /** How a credential plugin's process ended. `stderr` is empty when it went straight to the terminal. */
-export type PluginRun =
+export type PluginRunResult =
 	| {readonly end: 'exited'; readonly code: number | null; readonly signal: string | null; readonly stdout: string; readonly stderr: string}
 	| {readonly end: 'not-started'; readonly error: unknown}
 	| {readonly end: 'too-much-output'}
@@ -16,7 +16,7 @@ export type PluginTerminal = {
 	readonly stderr: 'inherit' | ((text: string) => void);
 };
 
-type PluginCall = {
+type PluginRunOptions = {
 	readonly command: string;
 	readonly args: readonly string[];
 	readonly environment: Readonly<Record<string, string | undefined>>;
@@ -30,10 +30,10 @@ const maxStderrLength = 64 * 1024;
 const killGracePeriodMs = 1000;
 
 /** How long output is still read after the plugin exits, when a background child keeps the pipes open. */
-const drainMs = 100;
+const outputDrainMs = 100;
 
 /** Runs a credential plugin in our process group, so that it can open the terminal. There is no time limit: it may be waiting for the user. */
-export const runPlugin = async ({command, args, environment, interactive, terminal, signal}: PluginCall): Promise<PluginRun> => {
+export const runCredentialPlugin = async ({command, args, environment, interactive, terminal, signal}: PluginRunOptions): Promise<PluginRunResult> => {
 	const {execa} = await import('execa');
 	if (signal.aborted) {
 		return {end: 'aborted'};
@@ -54,7 +54,7 @@ export const runPlugin = async ({command, args, environment, interactive, termin
 		return {end: 'not-started', error: cause};
 	}
 
-	const outcome = Promise.withResolvers<PluginRun>();
+	const outcome = Promise.withResolvers<PluginRunResult>();
 	let stdout = '';
 	let stderr = '';
 	const abort = (): void => {
@@ -76,10 +76,10 @@ export const runPlugin = async ({command, args, environment, interactive, termin
 			outcome.resolve({end: 'too-much-output'});
 		}
 	});
-	child.once('exit', async (code, endedBy) => {
-		await Promise.race([subprocess, delay(drainMs, undefined, {ref: false})]);
+	child.once('exit', async (code, exitSignal) => {
+		await Promise.race([subprocess, delay(outputDrainMs, undefined, {ref: false})]);
 		await nextTurn();
-		outcome.resolve(endedBy === 'SIGINT' ? {end: 'aborted'} : {end: 'exited', code, signal: endedBy, stdout, stderr});
+		outcome.resolve(exitSignal === 'SIGINT' ? {end: 'aborted'} : {end: 'exited', code, signal: exitSignal, stdout, stderr});
 	});
 	signal.addEventListener('abort', abort);
 	// Ctrl-C at a prompt cancels the login, not the whole UI.

@@ -3,18 +3,18 @@ import type http from 'node:http';
 import type https from 'node:https';
 import {isIP} from 'node:net';
 import tls from 'node:tls';
-import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
+import {getFileErrorCode, describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {ConnectOptions} from './connect-options.ts';
-import {exchange, type Exchanged} from './exchange.ts';
-import {impersonationHeaders} from './impersonation.ts';
-import {kubeConfigOf} from './kube-config.ts';
+import {sendHttpRequest, type HttpResult} from './exchange.ts';
+import {buildImpersonationHeaders} from './impersonation.ts';
+import {createClientKubeConfig} from './kube-config.ts';
 import type {LoginState} from './login.ts';
-import {untrustedCodes} from './network-problem.ts';
-import {ProblemError} from './problem-error.ts';
-import {maxSockets, type Route} from './route.ts';
+import {untrustedCertificateCodes} from './network-problem.ts';
+import {AuthenticatorError} from './problem-error.ts';
+import {maxSockets, type HttpTransport} from './route.ts';
 
-export type Asking = {
+export type ApiRequest = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
 	readonly path: string;
 	readonly accept: string;
@@ -25,13 +25,13 @@ export type Asking = {
 };
 
 /** Sends requests with the current credentials. */
-type Sender = {
-	readonly send: (asking: Asking, login: LoginState) => Promise<Result<Exchanged>>;
+type RequestSender = {
+	readonly send: (request: ApiRequest, login: LoginState) => Promise<Result<HttpResult>>;
 	/**
 	 * Loads the system CAs after an untrusted certificate error. Returns true if the request should be retried with
 	 * them.
 	 */
-	readonly trustMachine: (exchanged: Exchanged) => boolean;
+	readonly trustMachine: (httpResult: HttpResult) => boolean;
 	readonly close: () => void;
 };
 
@@ -43,7 +43,7 @@ type SocksAgent = http.Agent & {keepAlive: boolean; options: https.AgentOptions}
  *
  * Both fixes go on the agent, because a per-request `checkServerIdentity` prevents connection reuse.
  */
-const correct = (agent: SocksAgent, host: string): void => {
+const configureSocksAgent = (agent: SocksAgent, host: string): void => {
 	agent.keepAlive = true;
 	agent.maxSockets = maxSockets;
 	agent.options.keepAlive = true;
@@ -51,15 +51,15 @@ const correct = (agent: SocksAgent, host: string): void => {
 };
 
 /** Converts an exception that the Kubernetes client threw while loading certificates or credentials. */
-const credentialProblem = (error: unknown): Result<never> => {
-	if (error instanceof ProblemError) {
+const createCredentialError = (error: unknown): Result<never> => {
+	if (error instanceof AuthenticatorError) {
 		return {ok: false, problem: error.problem};
 	}
 
 	const file = (error as {readonly path?: unknown}).path;
 	return fail('kubeconfig-invalid', typeof file === 'string'
-		? `Cannot read ${file}, referenced by the kubeconfig: ${fileErrorWords(error)}.`
-		: `Cannot use the credentials in the kubeconfig: ${fileErrorWords(error)}.`, 'Correct the kubeconfig, or sign in again.');
+		? `Cannot read ${file}, referenced by the kubeconfig: ${describeFileError(error)}.`
+		: `Cannot use the credentials in the kubeconfig: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again.');
 };
 
 /**
@@ -68,21 +68,21 @@ const credentialProblem = (error: unknown): Result<never> => {
  * If the kubeconfig has no CA, Node's bundled CAs are tried first. The system CAs, which kubectl uses, are only a
  * fallback because loading them takes 70 ms.
  */
-export const createSender = ({access, requestTimeout, onExchange}: ConnectOptions, route: Route, proxy: URL | null): Sender => {
+export const createRequestSender = ({access, requestTimeout, onExchange}: ConnectOptions, route: HttpTransport, proxy: URL | null): RequestSender => {
 	const {origin} = new URL(access.server);
-	let client: {readonly login: LoginState; readonly config: ReturnType<typeof kubeConfigOf>} | null = null;
-	const namesAuthority = access.cluster.caData !== null || access.cluster.caFile !== null || access.cluster.insecure;
-	let authorities: readonly string[] | null = null;
-	let socks: SocksAgent | null = null;
+	let client: {readonly login: LoginState; readonly config: ReturnType<typeof createClientKubeConfig>} | null = null;
+	const hasExplicitTlsTrust = access.cluster.caData !== null || access.cluster.caFile !== null || access.cluster.insecure;
+	let systemCertificates: readonly string[] | null = null;
+	let socksAgent: SocksAgent | null = null;
 	const headers = {
 		'user-agent': 'helm-triage',
 		...!access.cluster.disableCompression && {'accept-encoding': 'gzip'},
-		...impersonationHeaders(access.user.impersonate),
+		...buildImpersonationHeaders(access.user.impersonate),
 	};
 
-	const optionsOf = async (login: LoginState, signal: AbortSignal): Promise<https.RequestOptions> => {
+	const buildRequestOptions = async (login: LoginState, signal: AbortSignal): Promise<https.RequestOptions> => {
 		if (client?.login !== login) {
-			client = {login, config: kubeConfigOf(login.access, login.source, proxy)};
+			client = {login, config: createClientKubeConfig(login.access, login.source, proxy)};
 		}
 
 		// Without this timeout, the SOCKS agent waits 30 s for an unresponsive proxy and keeps the process alive.
@@ -97,24 +97,24 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 		}
 
 		if (route.agent === null) {
-			socks = options.agent as SocksAgent;
-			correct(socks, access.cluster.tlsServerName ?? route.host);
+			socksAgent = options.agent as SocksAgent;
+			configureSocksAgent(socksAgent, access.cluster.tlsServerName ?? route.host);
 		}
 
-		return authorities === null ? options : {...options, ca: [...authorities]};
+		return systemCertificates === null ? options : {...options, ca: [...systemCertificates]};
 	};
 
 	return {
 		async send({method, path, accept, body, signal, onHeaders}, login) {
 			let options: https.RequestOptions;
 			try {
-				options = await optionsOf(login, signal);
+				options = await buildRequestOptions(login, signal);
 			} catch (error) {
-				return credentialProblem(error);
+				return createCredentialError(error);
 			}
 
 			const started = performance.now();
-			const exchanged = await exchange({
+			const httpResult = await sendHttpRequest({
 				method,
 				route,
 				path,
@@ -135,23 +135,23 @@ export const createSender = ({access, requestTimeout, onExchange}: ConnectOption
 			onExchange?.({
 				method,
 				url: `${origin}${path}`,
-				status: exchanged.ok ? exchanged.status : null,
+				status: httpResult.ok ? httpResult.status : null,
 				ms: Math.round(performance.now() - started),
-				bytes: exchanged.ok ? exchanged.wireBytes : 0,
+				bytes: httpResult.ok ? httpResult.wireBytes : 0,
 			});
-			return ok(exchanged);
+			return ok(httpResult);
 		},
-		trustMachine(exchanged) {
-			if (namesAuthority || authorities !== null || exchanged.ok || exchanged.why !== 'network' || !untrustedCodes.has(fileErrorCode(exchanged.error) ?? '')) {
+		trustMachine(httpResult) {
+			if (hasExplicitTlsTrust || systemCertificates !== null || httpResult.ok || httpResult.why !== 'network' || !untrustedCertificateCodes.has(getFileErrorCode(httpResult.error) ?? '')) {
 				return false;
 			}
 
-			authorities = [...tls.getCACertificates('system'), ...tls.getCACertificates('extra')];
-			return authorities.length > 0;
+			systemCertificates = [...tls.getCACertificates('system'), ...tls.getCACertificates('extra')];
+			return systemCertificates.length > 0;
 		},
 		close() {
 			route.agent?.destroy();
-			socks?.destroy();
+			socksAgent?.destroy();
 		},
 	};
 };

@@ -3,13 +3,13 @@ import https from 'node:https';
 import {isIP, type Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
 import tls from 'node:tls';
-import {proxyCredentials} from './proxy-credentials.ts';
+import {buildProxyAuthHeaders} from './proxy-credentials.ts';
 
-type Callback = (error: Error | null, stream: Duplex) => void;
-type ConnectionOptions = tls.ConnectionOptions & {readonly host?: string | null; readonly port?: number | string | null};
+type TunnelCallback = (error: Error | null, stream: Duplex) => void;
+type TunnelConnectionOptions = tls.ConnectionOptions & {readonly host?: string | null; readonly port?: number | string | null};
 
 /** The proxy was reachable but rejected the CONNECT request. */
-export class ProxyRefusal extends Error {
+export class ProxyConnectError extends Error {
 	override readonly name = 'ProxyConnectError';
 	readonly status: number;
 
@@ -19,10 +19,10 @@ export class ProxyRefusal extends Error {
 	}
 }
 
-const authority = (host: string, port: string): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
+const formatHostPort = (host: string, port: string): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
 /** Client-go uses the cluster's TLS settings for an HTTPS proxy too. A proxy that Node trusts by default is accepted as well. */
-const proxyTlsOptions = (host: string, {ca, cert, key, rejectUnauthorized, checkServerIdentity = tls.checkServerIdentity}: ConnectionOptions): https.RequestOptions => ({
+const buildProxyTlsOptions = (host: string, {ca, cert, key, rejectUnauthorized, checkServerIdentity = tls.checkServerIdentity}: TunnelConnectionOptions): https.RequestOptions => ({
 	cert,
 	key,
 	...ca !== undefined && {ca: [ca, tls.getCACertificates('default')].flat()},
@@ -41,22 +41,22 @@ const proxyTlsOptions = (host: string, {ca, cert, key, rejectUnauthorized, check
  */
 export const createTunnelAgent = (proxy: URL, timeout: number, options: https.AgentOptions): https.Agent => {
 	const agent = new https.Agent(options);
-	const createConnection = (target: ConnectionOptions, callback: Callback): undefined => {
-		const destination = authority(target.host ?? 'localhost', String(target.port ?? 443));
+	const createConnection = (target: TunnelConnectionOptions, callback: TunnelCallback): undefined => {
+		const destination = formatHostPort(target.host ?? 'localhost', String(target.port ?? 443));
 		const secure = proxy.protocol === 'https:';
-		const failed = (error: Error): void => {
+		const onError = (error: Error): void => {
 			// The callback type requires a stream even on error.
 			callback(error, undefined as unknown as Duplex);
 		};
 
 		const host = proxy.hostname.replaceAll(/[\[\]]/gv, '');
 		const request = (secure ? https : http).request({
-			...secure && proxyTlsOptions(host, target),
+			...secure && buildProxyTlsOptions(host, target),
 			host,
 			port: proxy.port === '' ? (secure ? 443 : 80) : proxy.port,
 			method: 'CONNECT',
 			path: destination,
-			headers: {host: destination, ...proxyCredentials(proxy)},
+			headers: {host: destination, ...buildProxyAuthHeaders(proxy)},
 			agent: false,
 			timeout,
 		});
@@ -66,15 +66,15 @@ export const createTunnelAgent = (proxy: URL, timeout: number, options: https.Ag
 		request.once('timeout', () => {
 			request.destroy(Object.assign(new Error('the proxy did not respond'), {code: 'ETIMEDOUT'}));
 		});
-		request.once('error', failed);
+		request.once('error', onError);
 		request.once('response', response => {
 			request.destroy();
-			failed(new ProxyRefusal(response.statusCode ?? 0));
+			onError(new ProxyConnectError(response.statusCode ?? 0));
 		});
 		request.once('connect', (response, socket: Socket) => {
 			if (response.statusCode !== 200) {
 				socket.destroy();
-				failed(new ProxyRefusal(response.statusCode ?? 0));
+				onError(new ProxyConnectError(response.statusCode ?? 0));
 				return;
 			}
 

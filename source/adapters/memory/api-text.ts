@@ -1,14 +1,14 @@
 import type {StoredObject} from '../../core/object/stored-object.ts';
 
 /** The `fieldsV1` set that the API server records for a release record's field manager. */
-const ownedFields = (object: StoredObject): unknown => ({
+const buildRecordFieldsV1 = (object: StoredObject): unknown => ({
 	'f:data': {'.': {}, 'f:release': {}},
 	'f:metadata': {'f:labels': {'.': {}, ...Object.fromEntries(Object.keys(object.labels).map(label => [`f:${label}`, {}]))}},
 	...(object.kind === 'Secret' && {'f:type': {}}),
 });
 
 /** Serializes a release record as the API server does, on one line of JSON. Backups store this text. */
-export const apiText = (object: StoredObject, payload: string): string => JSON.stringify({
+export const serializeStoredRecord = (object: StoredObject, payload: string): string => JSON.stringify({
 	kind: object.kind,
 	apiVersion: 'v1',
 	metadata: {
@@ -24,7 +24,7 @@ export const apiText = (object: StoredObject, payload: string): string => JSON.s
 			apiVersion: 'v1',
 			time,
 			fieldsType: 'FieldsV1',
-			fieldsV1: ownedFields(object),
+			fieldsV1: buildRecordFieldsV1(object),
 		})),
 	},
 	data: {release: payload},

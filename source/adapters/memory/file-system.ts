@@ -1,5 +1,5 @@
 import type {JournalEntry} from '../../core/journal/journal-text.ts';
-import {byName, newestFirst, noBackup} from '../../core/plan/backup-names.ts';
+import {compareBackupFiles, sortBackupsNewestFirst, failBackupNotFound} from '../../core/plan/backup-names.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
 import type {FileSystem} from '../../ports/file-system.ts';
 
@@ -37,10 +37,10 @@ export const createMemoryFileSystem = (): MemoryFileSystem => {
 			backups.set(id, new Map(files.map(({name, content}) => [name, content])));
 			return ok(`demo memory, backups/${id}`);
 		},
-		listBackups: async () => ok(newestFirst(backups.keys())),
+		listBackups: async () => ok(sortBackupsNewestFirst(backups.keys())),
 		async readBackup(id) {
 			const files = backups.get(id);
-			return files === undefined ? noBackup(id) : ok(files.entries().map(([name, content]) => ({name, content})).toArray().toSorted(byName));
+			return files === undefined ? failBackupNotFound(id) : ok(files.entries().map(([name, content]) => ({name, content})).toArray().toSorted(compareBackupFiles));
 		},
 		readJournal: async () => ok({entries: journalled, unreadable: 0}),
 		async saveFile(path, content, overwrite) {

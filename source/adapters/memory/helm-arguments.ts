@@ -1,30 +1,30 @@
-type Flags = {readonly valued: ReadonlySet<string>; readonly switches: ReadonlySet<string>};
+type HelmFlagSet = {readonly valued: ReadonlySet<string>; readonly switches: ReadonlySet<string>};
 
-const global = ['namespace', 'kube-context', 'kubeconfig', 'kube-apiserver', 'kube-as-user', 'kube-as-group', 'kube-ca-file', 'kube-tls-server-name', 'kube-token', 'burst-limit', 'qps'];
+const helmGlobalFlags = ['namespace', 'kube-context', 'kubeconfig', 'kube-apiserver', 'kube-as-user', 'kube-as-group', 'kube-ca-file', 'kube-tls-server-name', 'kube-token', 'burst-limit', 'qps'];
 
-const valued = [...global, 'history-max', 'timeout', 'template', 'cascade'];
+const helmValueFlags = [...helmGlobalFlags, 'history-max', 'timeout', 'template', 'cascade'];
 
 /**
  * `--wait` and `--dry-run` only take a value after an equals sign. `--wait legacy` selects the watcher strategy and
  * adds a positional argument (verified on Helm 4.3.1).
  */
-const switches = ['wait', 'dry-run', 'wait-for-jobs', 'no-hooks', 'cleanup-on-fail', 'force', 'debug', 'short', 'kube-insecure-skip-tls-verify', 'keep-history', 'ignore-not-found'];
+const helmBooleanFlags = ['wait', 'dry-run', 'wait-for-jobs', 'no-hooks', 'cleanup-on-fail', 'force', 'debug', 'short', 'kube-insecure-skip-tls-verify', 'keep-history', 'ignore-not-found'];
 
 /** Maps each command-specific flag to its command. */
-const ofCommand: ReadonlyMap<string, string> = new Map([
+const helmCommandByFlag: ReadonlyMap<string, string> = new Map([
 	...['history-max', 'wait-for-jobs', 'cleanup-on-fail', 'force', 'recreate-pods', 'server-side', 'force-conflicts', 'force-replace'].map(flag => [flag, 'rollback'] as const),
 	...['keep-history', 'ignore-not-found', 'cascade'].map(flag => [flag, 'uninstall'] as const),
 ]);
 
 /** Global, `rollback`, `uninstall` and `version` flags, from the help output of Helm 3.22.0 and 4.3.1. */
-const flagsOf: Readonly<Record<3 | 4, Flags>> = {
-	3: {valued: new Set([...valued, 'description']), switches: new Set([...switches, 'recreate-pods'])},
-	4: {valued: new Set([...valued, 'server-side', 'description']), switches: new Set([...switches, 'force-conflicts', 'force-replace'])},
+const helmFlagsByMajorVersion: Readonly<Record<3 | 4, HelmFlagSet>> = {
+	3: {valued: new Set([...helmValueFlags, 'description']), switches: new Set([...helmBooleanFlags, 'recreate-pods'])},
+	4: {valued: new Set([...helmValueFlags, 'server-side', 'description']), switches: new Set([...helmBooleanFlags, 'force-conflicts', 'force-replace'])},
 };
 
 export type HelmArguments = {
 	readonly ok: true;
-	readonly words: readonly string[];
+	readonly positionals: readonly string[];
 	readonly flags: ReadonlyMap<string, string>;
 } | {
 	readonly ok: false;
@@ -32,16 +32,16 @@ export type HelmArguments = {
 	readonly error: string;
 };
 
-type Flag = {readonly name: string; readonly value: string} | {readonly error: string};
+type ParsedHelmFlag = {readonly name: string; readonly value: string} | {readonly error: string};
 
 /** Parses one long flag, consuming the next argument from `rest` if it needs a value. */
-const readFlag = (argument: string, rest: string[], major: 3 | 4): Flag => {
-	const known = flagsOf[major];
-	const equals = argument.indexOf('=');
-	const name = argument.slice(2, equals === -1 ? undefined : equals);
-	const given = equals === -1 ? null : argument.slice(equals + 1);
+const parseHelmFlag = (argument: string, rest: string[], major: 3 | 4): ParsedHelmFlag => {
+	const known = helmFlagsByMajorVersion[major];
+	const equalsIndex = argument.indexOf('=');
+	const name = argument.slice(2, equalsIndex === -1 ? undefined : equalsIndex);
+	const inlineValue = equalsIndex === -1 ? null : argument.slice(equalsIndex + 1);
 	if (known.valued.has(name)) {
-		const value = given ?? rest.shift();
+		const value = inlineValue ?? rest.shift();
 		return value === undefined ? {error: `flag needs an argument: --${name}`} : {name, value};
 	}
 
@@ -50,24 +50,24 @@ const readFlag = (argument: string, rest: string[], major: 3 | 4): Flag => {
 	}
 
 	// Helm 3 takes booleans where Helm 4 takes strategy names.
-	return major === 3 && given !== null && given !== 'true' && given !== 'false'
-		? {error: `invalid argument "${given}" for "--${name}" flag: strconv.ParseBool: parsing "${given}": invalid syntax`}
-		: {name, value: given ?? 'true'};
+	return major === 3 && inlineValue !== null && inlineValue !== 'true' && inlineValue !== 'false'
+		? {error: `invalid argument "${inlineValue}" for "--${name}" flag: strconv.ParseBool: parsing "${inlineValue}": invalid syntax`}
+		: {name, value: inlineValue ?? 'true'};
 };
 
 /**
  * Parses arguments as Helm does: `--name=value`, `--name value`, `-n value`, boolean flags and positional arguments.
  */
 export const parseHelmArguments = (arguments_: readonly string[], major: 3 | 4): HelmArguments => {
-	const words: string[] = [];
+	const positionals: string[] = [];
 	const flags = new Map<string, string>();
 	const rest = arguments_.map(argument => argument === '-n' ? '--namespace' : argument);
 	while (rest.length > 0) {
 		const argument = rest.shift()!;
 		if (argument === '--') {
-			words.push(...rest.splice(0));
+			positionals.push(...rest.splice(0));
 		} else if (argument.startsWith('--')) {
-			const flag = readFlag(argument, rest, major);
+			const flag = parseHelmFlag(argument, rest, major);
 			if ('error' in flag) {
 				return {ok: false, error: flag.error};
 			}
@@ -76,12 +76,12 @@ export const parseHelmArguments = (arguments_: readonly string[], major: 3 | 4):
 		} else if (/^-[a-z]/iv.test(argument)) {
 			return {ok: false, error: `unknown shorthand flag: '${argument[1]!}' in ${argument}`};
 		} else {
-			words.push(argument);
+			positionals.push(argument);
 		}
 	}
 
-	const [command] = words;
-	const isStrange = (flag: string): boolean => (ofCommand.get(flag) ?? command) !== command || (flag === 'description' && major === 3 && command === 'rollback');
-	const strange = flags.keys().find(flag => isStrange(flag));
-	return strange === undefined ? {ok: true, words, flags} : {ok: false, error: `unknown flag: --${strange}`};
+	const [command] = positionals;
+	const isUnsupported = (flag: string): boolean => (helmCommandByFlag.get(flag) ?? command) !== command || (flag === 'description' && major === 3 && command === 'rollback');
+	const unsupportedFlag = flags.keys().find(flag => isUnsupported(flag));
+	return unsupportedFlag === undefined ? {ok: true, positionals, flags} : {ok: false, error: `unknown flag: --${unsupportedFlag}`};
 };

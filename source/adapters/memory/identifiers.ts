@@ -6,13 +6,13 @@ import {createHash} from 'node:crypto';
  * Uids are formatted as version 4 UUIDs, like the API server's. The resourceVersion is one counter that increases with
  * every write.
  */
-export const createIdentifiers = (seed: string, newestVersion: number): {readonly uid: () => string; readonly resourceVersion: () => string} => {
-	let uids = 0;
-	let version = newestVersion;
+export const createIdentifierGenerator = (seed: string, highestResourceVersion: number): {readonly uid: () => string; readonly resourceVersion: () => string} => {
+	let uidCount = 0;
+	let version = highestResourceVersion;
 	return {
 		uid() {
-			uids += 1;
-			const hex = createHash('sha256').update(`${seed} ${uids}`).digest('hex');
+			uidCount += 1;
+			const hex = createHash('sha256').update(`${seed} ${uidCount}`).digest('hex');
 			return [hex.slice(0, 8), hex.slice(8, 12), `4${hex.slice(13, 16)}`, `a${hex.slice(17, 20)}`, hex.slice(20, 32)].join('-');
 		},
 		resourceVersion() {
@@ -23,10 +23,10 @@ export const createIdentifiers = (seed: string, newestVersion: number): {readonl
 };
 
 /** Formats a time as the API server does: RFC 3339 in UTC, whole seconds. */
-export const serverSeconds = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
+export const formatServerTimestamp = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
 /** Returns the highest numeric resourceVersion, from which the in-memory cluster continues counting. */
-export const newestVersion = (objects: Iterable<{readonly resourceVersion: string | null}>): number => {
+export const highestResourceVersion = (objects: Iterable<{readonly resourceVersion: string | null}>): number => {
 	let newest = 1000;
 	for (const {resourceVersion} of objects) {
 		const version = Number(resourceVersion ?? 0);

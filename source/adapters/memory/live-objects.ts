@@ -1,81 +1,81 @@
-import {addressOf, groupOf, isNamespaced, type ObjectName} from '../../core/manifest/address.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
+import {formatResourceAddress, getApiGroup, isNamespaced, type ObjectName} from '../../core/manifest/address.ts';
+import {parseLiveObjectMetadata} from '../../core/object/live-object.ts';
 import {isMapping} from '../../core/record/json-kinds.ts';
-import {sameValue} from '../../core/record/same-value.ts';
+import {isJsonEqual} from '../../core/record/same-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Clock} from '../../ports/clock.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
-import type {ScenarioObject} from '../../ports/scenario.ts';
-import {mappingAt} from './apply/ground.ts';
-import {createIdentifiers, newestVersion, serverSeconds} from './identifiers.ts';
+import type {ScenarioResource} from '../../ports/scenario.ts';
+import {getChildMapping} from './apply/ground.ts';
+import {createIdentifierGenerator, highestResourceVersion, formatServerTimestamp} from './identifiers.ts';
 
 export type LiveObjects = {
 	/**
 	 * Resolves the namespace. Namespaced resources default to the session's namespace; cluster-scoped ones get null.
 	 */
-	readonly place: (target: ObjectName) => ObjectName;
+	readonly locate: (target: ObjectName) => ObjectName;
 	/** Returns the full resource, or null if it does not exist. */
 	readonly get: (target: ObjectName) => JsonValue;
 	/** Returns all resources in insertion order. */
-	readonly all: () => readonly ScenarioObject[];
+	readonly all: () => readonly ScenarioResource[];
 	/** Stores a resource and sets its server-managed metadata. Writing an unchanged resource is a no-op. */
 	readonly write: (target: ObjectName, value: JsonValue) => void;
 	readonly remove: (target: ObjectName) => void;
 };
 
 /** The generation counts spec changes. Resources in the core API group have none, except for Pods. */
-const generationOf = (target: ObjectName, before: JsonValue, after: JsonValue): Readonly<Record<string, JsonValue>> => {
-	const {generation = null} = mappingAt(before, 'metadata');
+const computeGeneration = (target: ObjectName, before: JsonValue, after: JsonValue): Readonly<Record<string, JsonValue>> => {
+	const {generation = null} = getChildMapping(before, 'metadata');
 	if (before === null) {
-		return groupOf(target.apiVersion) !== '' && Object.keys(mappingAt(after, 'spec')).length > 0 ? {generation: 1} : {};
+		return getApiGroup(target.apiVersion) !== '' && Object.keys(getChildMapping(after, 'spec')).length > 0 ? {generation: 1} : {};
 	}
 
-	const isSame = sameValue(mappingAt(before, 'spec'), mappingAt(after, 'spec'));
-	return typeof generation === 'number' ? {generation: isSame ? generation : generation + 1} : {};
+	const isSpecUnchanged = isJsonEqual(getChildMapping(before, 'spec'), getChildMapping(after, 'spec'));
+	return typeof generation === 'number' ? {generation: isSpecUnchanged ? generation : generation + 1} : {};
 };
 
 /** In-memory storage for all resources other than release records. `namespace` is the default namespace. */
-export const createLiveObjects = (recorded: readonly ScenarioObject[], kinds: readonly ServedKind[], namespace: string, clock: Clock): LiveObjects => {
-	const place: LiveObjects['place'] = target => ({...target, namespace: isNamespaced(target.apiVersion, target.kind, kinds) ? target.namespace ?? namespace : null});
-	const keyOf = (target: ObjectName): string => addressOf(place(target));
-	const held = new Map<string, ScenarioObject>(recorded.map(object => {
+export const createLiveObjects = (recorded: readonly ScenarioResource[], kinds: readonly ServedKind[], namespace: string, clock: Clock): LiveObjects => {
+	const resolveNamespace: LiveObjects['locate'] = target => ({...target, namespace: isNamespaced(target.apiVersion, target.kind, kinds) ? target.namespace ?? namespace : null});
+	const getKey = (target: ObjectName): string => formatResourceAddress(resolveNamespace(target));
+	const objectsByKey = new Map<string, ScenarioResource>(recorded.map(object => {
 		const {apiVersion, kind, value} = object;
-		return [keyOf(object), {...object, value: {apiVersion, kind, ...isMapping(value) && value}}];
+		return [getKey(object), {...object, value: {apiVersion, kind, ...isMapping(value) && value}}];
 	}));
-	const {uid, resourceVersion} = createIdentifiers('object', newestVersion(held.values().map(({value}) => liveObjectOf(value) ?? {resourceVersion: null})));
+	const {uid, resourceVersion} = createIdentifierGenerator('object', highestResourceVersion(objectsByKey.values().map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null})));
 	return {
-		place,
-		get: target => held.get(keyOf(target))?.value ?? null,
-		all: () => held.values().toArray(),
+		locate: resolveNamespace,
+		get: target => objectsByKey.get(getKey(target))?.value ?? null,
+		all: () => objectsByKey.values().toArray(),
 		write(target, value) {
-			const before = held.get(keyOf(target))?.value ?? null;
-			if (before !== null && sameValue(before, value)) {
+			const before = objectsByKey.get(getKey(target))?.value ?? null;
+			if (before !== null && isJsonEqual(before, value)) {
 				return;
 			}
 
-			const {apiVersion, kind, namespace: within, name} = place(target);
-			const old = mappingAt(before, 'metadata');
-			held.set(keyOf(target), {
+			const {apiVersion, kind, namespace: resolvedNamespace, name} = resolveNamespace(target);
+			const previousMetadata = getChildMapping(before, 'metadata');
+			objectsByKey.set(getKey(target), {
 				apiVersion,
 				kind,
-				namespace: within,
+				namespace: resolvedNamespace,
 				name,
 				value: {
 					...isMapping(value) && value,
 					metadata: {
-						...mappingAt(value, 'metadata'),
+						...getChildMapping(value, 'metadata'),
 						name,
-						...within !== null && {namespace: within},
-						uid: old['uid'] ?? uid(),
-						creationTimestamp: old['creationTimestamp'] ?? serverSeconds(clock.now()),
-						...generationOf(target, before, value),
+						...resolvedNamespace !== null && {namespace: resolvedNamespace},
+						uid: previousMetadata['uid'] ?? uid(),
+						creationTimestamp: previousMetadata['creationTimestamp'] ?? formatServerTimestamp(clock.now()),
+						...computeGeneration(target, before, value),
 						resourceVersion: resourceVersion(),
 					},
 				},
 			});
 		},
 		remove(target) {
-			held.delete(keyOf(target));
+			objectsByKey.delete(getKey(target));
 		},
 	};
 };

@@ -1,5 +1,5 @@
-import {oldestBeyond} from '../../core/plan/rehearsal/prunes.ts';
-import type {HeldRelease} from './release-records.ts';
+import {selectRecordsToPrune} from '../../core/plan/rehearsal/prunes.ts';
+import type {SimulatedRelease} from './release-records.ts';
 
 /** Selects the records that Helm deletes to stay within `--history-max` before it writes a new one. */
-export const prune = (history: readonly HeldRelease[], maximum: number): readonly HeldRelease[] => oldestBeyond(history, maximum, ({object}) => object.labels['status'] === 'deployed');
+export const selectReleasesToPrune = (history: readonly SimulatedRelease[], historyMax: number): readonly SimulatedRelease[] => selectRecordsToPrune(history, historyMax, ({object}) => object.labels['status'] === 'deployed');

@@ -11,7 +11,7 @@ import {createLiveObjects} from './live-objects.ts';
  */
 export const createRecordedCluster = (load: (signal: AbortSignal) => Promise<Result<Scenario>>, clock: Clock, namespace: string | null): Cluster => {
 	let cluster: Cluster | null = null;
-	const opened = async (signal: AbortSignal): Promise<Result<Cluster>> => {
+	const getCluster = async (signal: AbortSignal): Promise<Result<Cluster>> => {
 		if (cluster === null) {
 			const scenario = await load(signal);
 			if (!scenario.ok) {
@@ -19,30 +19,30 @@ export const createRecordedCluster = (load: (signal: AbortSignal) => Promise<Res
 			}
 
 			const {objects, kinds} = scenario.value;
-			const within = namespace ?? scenario.value.namespace;
-			cluster = createMemoryCluster(scenario.value, createLiveObjects(objects, kinds, within, clock), {namespace: within, isWhole: false});
+			const defaultNamespace = namespace ?? scenario.value.namespace;
+			cluster = createMemoryCluster(scenario.value, createLiveObjects(objects, kinds, defaultNamespace, clock), {namespace: defaultNamespace, isWhole: false});
 		}
 
 		return ok(cluster);
 	};
 
-	const ask = async <T>(signal: AbortSignal, question: (cluster: Cluster) => Promise<Result<T>>): Promise<Result<T>> => {
-		const found = await opened(signal);
-		return found.ok ? question(found.value) : found;
+	const withCluster = async <T>(signal: AbortSignal, operation: (cluster: Cluster) => Promise<Result<T>>): Promise<Result<T>> => {
+		const found = await getCluster(signal);
+		return found.ok ? operation(found.value) : found;
 	};
 
 	return {
-		identity: async signal => ask(signal, async ({identity}) => identity(signal)),
-		discover: async signal => ask(signal, async ({discover}) => discover(signal)),
-		look: async (target, signal) => ask(signal, async ({look}) => look(target, signal)),
+		identity: async signal => withCluster(signal, async ({identity}) => identity(signal)),
+		discover: async signal => withCluster(signal, async ({discover}) => discover(signal)),
+		getMetadata: async (target, signal) => withCluster(signal, async ({getMetadata: look}) => look(target, signal)),
 		async read(targets, signal) {
-			const found = await opened(signal);
+			const found = await getCluster(signal);
 			return found.ok ? found.value.read(targets, signal) : targets.map(() => found);
 		},
-		list: async (query, signal) => ask(signal, async ({list}) => list(query, signal)),
+		list: async (query, signal) => withCluster(signal, async ({list}) => list(query, signal)),
 		dryRunApply: async () => fail('usage', 'A server-side dry run needs an API server, but the input was read from files.', 'Run the command against the cluster, without --from.'),
-		log: async (query, signal) => ask(signal, async ({log}) => log(query, signal)),
-		may: async () => fail('not-found', 'Permissions cannot be checked because the input was read from files.', 'Run the command against the cluster, without --from.'),
+		log: async (query, signal) => withCluster(signal, async ({log}) => log(query, signal)),
+		checkAccess: async () => fail('not-found', 'Permissions cannot be checked because the input was read from files.', 'Run the command against the cluster, without --from.'),
 		whoAmI: async () => fail('not-found', 'The current user is unknown because the input was read from files.'),
 	};
 };

@@ -1,11 +1,11 @@
-import type {Driver, StoredObject, StoredRecord} from '../../core/object/stored-object.ts';
+import type {StorageDriver, StoredObject, StoredRecord} from '../../core/object/stored-object.ts';
 import type {Clock} from '../../ports/clock.ts';
-import {apiText} from './api-text.ts';
-import {createIdentifiers, newestVersion, serverSeconds} from './identifiers.ts';
+import {serializeStoredRecord} from './api-text.ts';
+import {createIdentifierGenerator, highestResourceVersion, formatServerTimestamp} from './identifiers.ts';
 
 /** The fields of a release record that the client sends. The API server sets the rest. */
 export type RecordWrite = {
-	readonly driver: Exclude<Driver, 'sql'>;
+	readonly driver: Exclude<StorageDriver, 'sql'>;
 	readonly namespace: string;
 	readonly name: string;
 	readonly labels: Readonly<Record<string, string>>;
@@ -20,37 +20,37 @@ export type RecordWrite = {
 /** A write fails with 409 Conflict unless the stored record still has these values. */
 type Precondition = {readonly uid: string | null; readonly resourceVersion: string | null};
 
-export type Written = {readonly ok: true; readonly record: StoredRecord} | {readonly ok: false; readonly status: 404 | 409};
+export type RecordWriteResult = {readonly ok: true; readonly record: StoredRecord} | {readonly ok: false; readonly status: 404 | 409};
 
-export type Records = {
+export type MemoryRecordStorage = {
 	readonly all: () => readonly StoredRecord[];
 	readonly get: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>) => StoredRecord | null;
 	/** Fails with 409 if the name is taken. */
-	readonly create: (write: RecordWrite) => Written;
+	readonly create: (write: RecordWrite) => RecordWriteResult;
 	/**
 	 * Replaces the whole object as Helm does, dropping annotations added by others. Fails with 404 if the record is
 	 * missing, or 409 if the precondition is not met.
 	 */
-	readonly replace: (write: RecordWrite, precondition?: Precondition) => Written;
-	readonly remove: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>, precondition?: Precondition) => Written;
+	readonly replace: (write: RecordWrite, precondition?: Precondition) => RecordWriteResult;
+	readonly remove: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>, precondition?: Precondition) => RecordWriteResult;
 };
 
-type Key = Pick<StoredObject, 'kind' | 'namespace' | 'name'>;
+type RecordStorageKey = Pick<StoredObject, 'kind' | 'namespace' | 'name'>;
 
-const keyOf = ({kind, namespace, name}: Key): string => `${kind}/${namespace ?? ''}/${name}`;
+const formatRecordKey = ({kind, namespace, name}: RecordStorageKey): string => `${kind}/${namespace ?? ''}/${name}`;
 
-const kindOf = (driver: RecordWrite['driver']): StoredObject['kind'] => driver === 'secret' ? 'Secret' : 'ConfigMap';
+const getKindForDriver = (driver: RecordWrite['driver']): StoredObject['kind'] => driver === 'secret' ? 'Secret' : 'ConfigMap';
 
-const holds = (object: StoredObject, precondition: Precondition | undefined): boolean => precondition === undefined
+const meetsPrecondition = (object: StoredObject, precondition: Precondition | undefined): boolean => precondition === undefined
 	|| ((precondition.uid ?? object.uid) === object.uid && (precondition.resourceVersion ?? object.resourceVersion) === object.resourceVersion);
 
 /**
  * In-memory storage for release records. Sets uid, resourceVersion, creation time and managedFields as the API server
  * does.
  */
-export const createRecords = (recorded: readonly StoredRecord[], clock: Clock): Records => {
-	const {uid, resourceVersion} = createIdentifiers('record', newestVersion(recorded.map(({object}) => object)));
-	const held = new Map<string, StoredRecord>();
+export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clock: Clock): MemoryRecordStorage => {
+	const {uid, resourceVersion} = createIdentifierGenerator('record', highestResourceVersion(recorded.map(({object}) => object)));
+	const recordsByKey = new Map<string, StoredRecord>();
 	for (const record of recorded) {
 		const object: StoredObject = {
 			...record.object,
@@ -58,11 +58,11 @@ export const createRecords = (recorded: readonly StoredRecord[], clock: Clock): 
 			resourceVersion: record.object.resourceVersion ?? resourceVersion(),
 			origin: null,
 		};
-		held.set(keyOf(object), {...record, object});
+		recordsByKey.set(formatRecordKey(object), {...record, object});
 	}
 
-	const store = (write: RecordWrite, previous: StoredObject | null): Written => {
-		const now = serverSeconds(clock.now());
+	const store = (write: RecordWrite, previous: StoredObject | null): RecordWriteResult => {
+		const now = formatServerTimestamp(clock.now());
 		const writer = {
 			manager: write.manager,
 			operation: 'Update',
@@ -71,7 +71,7 @@ export const createRecords = (recorded: readonly StoredRecord[], clock: Clock): 
 		};
 		const object: StoredObject = {
 			driver: write.driver,
-			kind: kindOf(write.driver),
+			kind: getKindForDriver(write.driver),
 			namespace: write.namespace,
 			name: write.name,
 			uid: previous?.uid ?? uid(),
@@ -84,24 +84,24 @@ export const createRecords = (recorded: readonly StoredRecord[], clock: Clock): 
 			origin: null,
 		};
 		const payload = write.driver === 'secret' ? Buffer.from(write.payload).toString('base64') : write.payload;
-		const record: StoredRecord = {object, payload, raw: apiText(object, payload)};
-		held.set(keyOf(object), record);
+		const record: StoredRecord = {object, payload, raw: serializeStoredRecord(object, payload)};
+		recordsByKey.set(formatRecordKey(object), record);
 		return {ok: true, record};
 	};
 
-	const get = (key: Key): StoredRecord | null => held.get(keyOf(key)) ?? null;
+	const get = (key: RecordStorageKey): StoredRecord | null => recordsByKey.get(formatRecordKey(key)) ?? null;
 
 	return {
-		all: () => held.values().toArray(),
+		all: () => recordsByKey.values().toArray(),
 		get,
-		create: write => get({...write, kind: kindOf(write.driver)}) === null ? store(write, null) : {ok: false, status: 409},
+		create: write => get({...write, kind: getKindForDriver(write.driver)}) === null ? store(write, null) : {ok: false, status: 409},
 		replace(write, precondition) {
-			const previous = get({...write, kind: kindOf(write.driver)});
+			const previous = get({...write, kind: getKindForDriver(write.driver)});
 			if (previous === null) {
 				return {ok: false, status: 404};
 			}
 
-			return holds(previous.object, precondition) ? store(write, previous.object) : {ok: false, status: 409};
+			return meetsPrecondition(previous.object, precondition) ? store(write, previous.object) : {ok: false, status: 409};
 		},
 		remove(key, precondition) {
 			const record = get(key);
@@ -109,11 +109,11 @@ export const createRecords = (recorded: readonly StoredRecord[], clock: Clock): 
 				return {ok: false, status: 404};
 			}
 
-			if (!holds(record.object, precondition)) {
+			if (!meetsPrecondition(record.object, precondition)) {
 				return {ok: false, status: 409};
 			}
 
-			held.delete(keyOf(key));
+			recordsByKey.delete(formatRecordKey(key));
 			return {ok: true, record};
 		},
 	};

@@ -1,19 +1,19 @@
-import {isStatus} from '../../core/ledger/status.ts';
-import {startOf} from '../../core/ledger/transitions.ts';
-import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
+import {isReleaseStatus} from '../../core/ledger/status.ts';
+import {getInitialTransition} from '../../core/ledger/transitions.ts';
+import {resolveManifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import {splitManifest} from '../../core/manifest/split.ts';
 import type {Clock} from '../../ports/clock.ts';
 import type {ServedKind} from '../../ports/cluster.ts';
-import {serverSeconds} from './identifiers.ts';
+import {formatServerTimestamp} from './identifiers.ts';
 import type {LiveObjects} from './live-objects.ts';
-import {prune} from './prune.ts';
-import type {Records} from './records.ts';
-import {changed, createReleaseRecords, customLabels, type HeldRelease, type ReleaseName} from './release-records.ts';
+import {selectReleasesToPrune} from './prune.ts';
+import type {MemoryRecordStorage} from './records.ts';
+import {setReleaseFields, createReleaseRecords, getCustomLabels, type SimulatedRelease, type ReleaseName} from './release-records.ts';
 import {runHooks} from './run-hooks.ts';
-import {statusWrites} from './status-writes.ts';
-import {writeObjects} from './write-objects.ts';
+import {createTransitionCheck} from './status-writes.ts';
+import {applyRollbackResources} from './write-objects.ts';
 
-export type RollbackRequest = ReleaseName & {
+export type SimulatedRollbackRequest = ReleaseName & {
 	/** The target revision. As in Helm, 0 means the previous revision. */
 	readonly to: number;
 	/** 0 or less is unlimited. */
@@ -26,8 +26,8 @@ export type RollbackRequest = ReleaseName & {
 	readonly forceConflicts: boolean;
 };
 
-export type RollbackWorld = {
-	readonly records: Records;
+export type HelmSimulation = {
+	readonly records: MemoryRecordStorage;
 	readonly live: LiveObjects;
 	readonly kinds: readonly ServedKind[];
 	readonly clock: Clock;
@@ -37,44 +37,44 @@ export type RollbackWorld = {
 };
 
 /** Null on success. Otherwise the message that Helm prints after `Error: `, or the signal that terminated it. */
-type RollbackEnd = {readonly error: string} | {readonly signal: 'SIGINT'} | null;
+type SimulatedRollbackResult = {readonly error: string} | {readonly signal: 'SIGINT'} | null;
 
 /** Delays that make each step of the demo visible. */
-const pace = {build: 900, apply: 700, wait: 1400};
+const rollbackDelaysMs = {build: 900, apply: 700, wait: 1400};
 
-const written = statusWrites('rollback');
+const checkRollbackTransition = createTransitionCheck('rollback');
 
-const missingKind = (objects: readonly ManifestObject[], kinds: readonly ServedKind[]): ManifestObject | undefined => objects
+const findUnservedResource = (objects: readonly ManifestObject[], kinds: readonly ServedKind[]): ManifestObject | undefined => objects
 	.find(({apiVersion, kind}) => !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind));
 
 /** Helm's error for a manifest that uses a removed API (identical in 3.22.0 and 4.3.1). */
-const cannotBuild = (which: 'current release' | 'new release', {apiVersion, kind, name, document}: ManifestObject): string => `unable to build kubernetes objects from ${which} manifest: resource mapping not found for name: "${name}" namespace: "${document.namespace ?? ''}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
+const formatManifestBuildError = (manifestLabel: 'current release' | 'new release', {apiVersion, kind, name, document}: ManifestObject): string => `unable to build kubernetes objects from ${manifestLabel} manifest: resource mapping not found for name: "${name}" namespace: "${document.namespace ?? ''}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
 
 /** Finds the latest and the target revision, or returns Helm's error message. */
-const prepare = (history: readonly HeldRelease[], exist: boolean, {name, to}: RollbackRequest): {readonly last: HeldRelease; readonly target: HeldRelease} | {readonly error: string} => {
+const resolveRollbackRevisions = (history: readonly SimulatedRelease[], hasRecords: boolean, {name, to}: SimulatedRollbackRequest): {readonly last: SimulatedRelease; readonly target: SimulatedRelease} | {readonly error: string} => {
 	if (to < 0) {
 		return {error: 'invalid release revision'};
 	}
 
 	const last = history.at(-1);
 	if (last === undefined) {
-		return {error: exist ? `no revision for release "${name}"` : 'release: not found'};
+		return {error: hasRecords ? `no revision for release "${name}"` : 'release: not found'};
 	}
 
-	const wanted = to === 0 ? last.version - 1 : to;
-	const target = history.find(({version}) => version === wanted);
-	return target === undefined ? {error: `release has no ${wanted} version`} : {last, target};
+	const targetRevision = to === 0 ? last.version - 1 : to;
+	const target = history.find(({version}) => version === targetRevision);
+	return target === undefined ? {error: `release has no ${targetRevision} version`} : {last, target};
 };
 
 /** Helm 3 always applies client-side. Helm 4 uses the target revision's method unless `--server-side` overrides it. */
-const methodOf = ({serverSide}: RollbackRequest, {release: {applyMethod}}: HeldRelease, major: number): 'ssa' | 'csa' => major >= 4 && (serverSide ?? (applyMethod === 'ssa')) ? 'ssa' : 'csa';
+const selectApplyMethod = ({serverSide}: SimulatedRollbackRequest, {release: {applyMethod}}: SimulatedRelease, major: number): 'ssa' | 'csa' => major >= 4 && (serverSide ?? (applyMethod === 'ssa')) ? 'ssa' : 'csa';
 
 /**
  * After a rejected apply, Helm marks the previous revision superseded regardless of its status (verified with 3.22.0
  * and 4.3.1).
  */
-const supersededLast = ({release: {json, status}}: HeldRelease): string => isStatus(status) && status !== 'superseded'
-	? changed(json, {'info.status': written('last', status, 'superseded')})
+const markSuperseded = ({release: {json, status}}: SimulatedRelease): string => isReleaseStatus(status) && status !== 'superseded'
+	? setReleaseFields(json, {'info.status': checkRollbackTransition('last', status, 'superseded')})
 	: json;
 
 /**
@@ -84,9 +84,9 @@ const supersededLast = ({release: {json, status}}: HeldRelease): string => isSta
  * rejected, it becomes `failed` and the previous revision `superseded`. On success, every deployed record becomes
  * `superseded`, and then the new one `deployed`.
  */
-export const rollBack = async (request: RollbackRequest, {records, live, kinds, clock, major, minor}: RollbackWorld, signal: AbortSignal): Promise<RollbackEnd> => {
+export const simulateRollback = async (request: SimulatedRollbackRequest, {records, live, kinds, clock, major, minor}: HelmSimulation, signal: AbortSignal): Promise<SimulatedRollbackResult> => {
 	const release = createReleaseRecords(records, clock, request, major);
-	const prepared = prepare(release.history(), release.exist(), request);
+	const prepared = resolveRollbackRevisions(release.history(), release.exist(), request);
 	if ('error' in prepared) {
 		return prepared;
 	}
@@ -96,35 +96,35 @@ export const rollBack = async (request: RollbackRequest, {records, live, kinds, 
 	}
 
 	const {last, target} = prepared;
-	for (const oldest of prune(release.history(), request.historyMax)) {
+	for (const oldest of selectReleasesToPrune(release.history(), request.historyMax)) {
 		release.remove(oldest);
 	}
 
-	const labels = customLabels(target.object);
+	const labels = getCustomLabels(target.object);
 	const now = new Date(clock.now()).toISOString();
-	let json = changed(target.release.json, {
+	let json = setReleaseFields(target.release.json, {
 		version: last.version + 1,
 		'info.first_deployed': last.release.firstDeployed ?? now,
 		'info.last_deployed': now,
 		'info.description': request.description ?? `Rollback to ${target.version}`,
-		'info.status': startOf('rollback')?.to ?? null,
+		'info.status': getInitialTransition('rollback')?.to ?? null,
 		...(major === 4 && minor >= 3 && {'info.rollback_revision': target.version}),
 	});
 	if (!release.create(json, labels).ok) {
 		return {error: 'release: already exists'};
 	}
 
-	await clock.sleep(pace.build, signal);
+	await clock.sleep(rollbackDelaysMs.build, signal);
 	if (signal.aborted) {
 		return {signal: 'SIGINT'};
 	}
 
-	const before = manifestObjects(splitManifest(last.release.manifest), request.namespace, kinds);
-	const after = manifestObjects(splitManifest(target.release.manifest), request.namespace, kinds);
-	for (const [which, objects] of [['current release', before], ['new release', after]] as const) {
-		const missing = missingKind(objects, kinds);
+	const before = resolveManifestObjects(splitManifest(last.release.manifest), request.namespace, kinds);
+	const after = resolveManifestObjects(splitManifest(target.release.manifest), request.namespace, kinds);
+	for (const [manifestLabel, objects] of [['current release', before], ['new release', after]] as const) {
+		const missing = findUnservedResource(objects, kinds);
 		if (missing !== undefined) {
-			return {error: cannotBuild(which, missing)};
+			return {error: formatManifestBuildError(manifestLabel, missing)};
 		}
 	}
 
@@ -133,43 +133,43 @@ export const rollBack = async (request: RollbackRequest, {records, live, kinds, 
 		release.update(json, labels);
 	};
 
-	const hookWorld = {
+	const hookContext = {
 		hooks: request.hooks ? target.release.hooks : [],
 		clock,
 		signal,
 		save,
 	};
-	json = await runHooks('pre-rollback', json, hookWorld);
-	await clock.sleep(pace.apply, signal);
+	json = await runHooks('pre-rollback', json, hookContext);
+	await clock.sleep(rollbackDelaysMs.apply, signal);
 	if (signal.aborted) {
 		return {signal: 'SIGINT'};
 	}
 
-	const refused = writeObjects(before, after, {
+	const applyError = applyRollbackResources(before, after, {
 		live,
 		kinds,
 		release: request,
-		method: methodOf(request, target, major),
+		method: selectApplyMethod(request, target, major),
 		force: request.forceConflicts,
-		time: serverSeconds(clock.now()),
+		time: formatServerTimestamp(clock.now()),
 	});
-	if (refused !== null) {
-		release.update(supersededLast(last), last.object.labels);
-		save(changed(json, {'info.status': written('new', 'pending-rollback', 'failed'), 'info.description': `Rollback "${request.name}" failed: ${refused}`}));
-		return {error: refused};
+	if (applyError !== null) {
+		release.update(markSuperseded(last), last.object.labels);
+		save(setReleaseFields(json, {'info.status': checkRollbackTransition('new', 'pending-rollback', 'failed'), 'info.description': `Rollback "${request.name}" failed: ${applyError}`}));
+		return {error: applyError};
 	}
 
-	await clock.sleep(pace.wait, signal);
-	json = await runHooks('post-rollback', json, hookWorld);
+	await clock.sleep(rollbackDelaysMs.wait, signal);
+	json = await runHooks('post-rollback', json, hookContext);
 	if (signal.aborted) {
 		return {signal: 'SIGINT'};
 	}
 
 	const deployed = release.history().filter(({object}) => object.labels['status'] === 'deployed');
-	for (const held of deployed) {
-		release.update(changed(held.release.json, {'info.status': written('every-deployed', 'deployed', 'superseded')}), held.object.labels);
+	for (const record of deployed) {
+		release.update(setReleaseFields(record.release.json, {'info.status': checkRollbackTransition('every-deployed', 'deployed', 'superseded')}), record.object.labels);
 	}
 
-	save(changed(json, {'info.status': written('new', 'pending-rollback', 'deployed')}));
+	save(setReleaseFields(json, {'info.status': checkRollbackTransition('new', 'pending-rollback', 'deployed')}));
 	return null;
 };

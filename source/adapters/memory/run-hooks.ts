@@ -1,10 +1,10 @@
 import type {Hook, JsonValue} from '../../core/record/types.ts';
 import type {Clock} from '../../ports/clock.ts';
-import {changed} from './release-records.ts';
+import {setReleaseFields} from './release-records.ts';
 
-const pace = 1100;
+const hookDurationMs = 1100;
 
-type HookWorld = {
+type HookContext = {
 	readonly hooks: readonly Hook[];
 	readonly clock: Clock;
 	readonly signal: AbortSignal;
@@ -16,31 +16,31 @@ type HookWorld = {
  * Helm saves the record with the hook `Running` before each hook, but persists `Succeeded` only with the next write
  * (verified with 3.22.0 and 4.3.1). An interruption leaves the hook `Running`.
  */
-export const runHooks = async (event: string, body: string, world: HookWorld): Promise<string> => {
-	const ordered = world.hooks
+export const runHooks = async (event: string, body: string, context: HookContext): Promise<string> => {
+	const ordered = context.hooks
 		.map((hook, index) => ({hook, index}))
 		.filter(({hook}) => hook.events.includes(event))
-		.toSorted((one, other) => one.hook.weight === other.hook.weight ? (one.hook.name < other.hook.name ? -1 : 1) : one.hook.weight - other.hook.weight);
+		.toSorted((a, b) => a.hook.weight === b.hook.weight ? (a.hook.name < b.hook.name ? -1 : 1) : a.hook.weight - b.hook.weight);
 	let json = body;
-	const mark = (index: number, lastRun: JsonValue): void => {
+	const setLastRun = (index: number, lastRun: JsonValue): void => {
 		const {hooks} = JSON.parse(json) as {readonly hooks: ReadonlyArray<Readonly<Record<string, JsonValue>>>};
-		json = changed(json, {hooks: hooks.map((hook, position) => position === index ? {...hook, last_run: lastRun} : hook)});
+		json = setReleaseFields(json, {hooks: hooks.map((hook, position) => position === index ? {...hook, last_run: lastRun} : hook)});
 	};
 
 	for (const {index} of ordered) {
-		if (world.signal.aborted) {
+		if (context.signal.aborted) {
 			return json;
 		}
 
-		const startedAt = new Date(world.clock.now()).toISOString();
-		mark(index, {started_at: startedAt, phase: 'Running'});
-		world.save(json);
-		await world.clock.sleep(pace, world.signal);
-		if (world.signal.aborted) {
+		const startedAt = new Date(context.clock.now()).toISOString();
+		setLastRun(index, {started_at: startedAt, phase: 'Running'});
+		context.save(json);
+		await context.clock.sleep(hookDurationMs, context.signal);
+		if (context.signal.aborted) {
 			return json;
 		}
 
-		mark(index, {started_at: startedAt, completed_at: new Date(world.clock.now()).toISOString(), phase: 'Succeeded'});
+		setLastRun(index, {started_at: startedAt, completed_at: new Date(context.clock.now()).toISOString(), phase: 'Succeeded'});
 	}
 
 	return json;

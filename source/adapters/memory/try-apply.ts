@@ -1,22 +1,22 @@
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
-import type {ApplyAnswer, DryRunQuery, ServedKind} from '../../ports/cluster.ts';
-import {applied} from './apply/apply.ts';
-import {applyConflicts, conflictMessage} from './apply/conflict-words.ts';
-import {refusalOf} from './apply/refusal.ts';
+import {isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
+import type {DryRunApplyResult, DryRunQuery, ServedKind} from '../../ports/cluster.ts';
+import {applyServerSideInMemory} from './apply/apply.ts';
+import {toApplyConflicts, formatApplyConflictMessage} from './apply/conflict-words.ts';
+import {validateSimulatedUpdate} from './apply/refusal.ts';
 import type {LiveObjects} from './live-objects.ts';
 
 /** A dry run is never stored, so any timestamp will do. */
-const noTime = '1970-01-01T00:00:00Z';
+const dryRunTimestamp = '1970-01-01T00:00:00Z';
 
 /** Simulates a server-side apply without changing the stored resource. */
-export const tryApply = (kinds: readonly ServedKind[], live: LiveObjects, {object, force}: DryRunQuery): ApplyAnswer => {
+export const simulateDryRunApply = (kinds: readonly ServedKind[], live: LiveObjects, {object, force}: DryRunQuery): DryRunApplyResult => {
 	const value = isApiObject(object) ? object : {};
-	const metadata = objectAt(value, 'metadata');
+	const metadata = getObjectField(value, 'metadata');
 	const target = {
-		apiVersion: textAt(value, 'apiVersion') ?? '',
-		kind: textAt(value, 'kind') ?? '',
-		namespace: textAt(metadata, 'namespace'),
-		name: textAt(metadata, 'name') ?? '',
+		apiVersion: getStringField(value, 'apiVersion') ?? '',
+		kind: getStringField(value, 'kind') ?? '',
+		namespace: getStringField(metadata, 'namespace'),
+		name: getStringField(metadata, 'name') ?? '',
 	};
 	if (!kinds.some(({apiVersion, kind}) => apiVersion === target.apiVersion && kind === target.kind)) {
 		return {
@@ -28,26 +28,26 @@ export const tryApply = (kinds: readonly ServedKind[], live: LiveObjects, {objec
 	}
 
 	const before = live.get(target);
-	const answer = applied({
+	const result = applyServerSideInMemory({
 		live: before,
 		previous: null,
 		desired: object,
 		force,
 		migrates: false,
-		time: noTime,
+		time: dryRunTimestamp,
 	});
-	if (!answer.ok) {
-		const conflicts = applyConflicts(answer.conflicts);
-		return {kind: 'conflict', conflicts, message: conflictMessage(conflicts)};
+	if (!result.ok) {
+		const conflicts = toApplyConflicts(result.conflicts);
+		return {kind: 'conflict', conflicts, message: formatApplyConflictMessage(conflicts)};
 	}
 
-	const refusal = refusalOf(target, before, object, answer.value);
-	return refusal === null
-		? {kind: 'applied', value: answer.value}
+	const validationError = validateSimulatedUpdate(target, before, object, result.value);
+	return validationError === null
+		? {kind: 'applied', value: result.value}
 		: {
 			kind: 'refused',
 			code: 'invalid',
-			message: refusal,
+			message: validationError,
 			verb: null,
 		};
 };

@@ -1,17 +1,17 @@
-import {marksOf} from '../../core/drift/marks.ts';
-import {isStatus} from '../../core/ledger/status.ts';
-import {stopsHelm} from '../../core/manifest/faults.ts';
-import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
+import {readHelmOwnership} from '../../core/drift/marks.ts';
+import {isReleaseStatus} from '../../core/ledger/status.ts';
+import {blocksHelmBuild} from '../../core/manifest/faults.ts';
+import {resolveManifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import {splitManifest} from '../../core/manifest/split.ts';
-import {isKeptAtUninstall, uninstallPolicy} from '../../core/manifest/uninstall-policy.ts';
+import {isKeptAtUninstall, getUninstallPolicy} from '../../core/manifest/uninstall-policy.ts';
 import {deleteObject} from './delete-object.ts';
-import {serverSeconds} from './identifiers.ts';
-import {changed, createReleaseRecords, customLabels, type ReleaseName} from './release-records.ts';
-import type {RollbackWorld} from './rollback.ts';
+import {formatServerTimestamp} from './identifiers.ts';
+import {setReleaseFields, createReleaseRecords, getCustomLabels, type ReleaseName} from './release-records.ts';
+import type {HelmSimulation} from './rollback.ts';
 import {runHooks} from './run-hooks.ts';
-import {statusWrites} from './status-writes.ts';
+import {createTransitionCheck} from './status-writes.ts';
 
-export type UninstallRequest = ReleaseName & {
+export type SimulatedUninstallRequest = ReleaseName & {
 	readonly keepHistory: boolean;
 	readonly hooks: boolean;
 	readonly dryRun: boolean;
@@ -21,52 +21,52 @@ export type UninstallRequest = ReleaseName & {
 };
 
 /** Helm's output and the message that it prints after `Error: ` (null on success), or the signal that terminated it. */
-type UninstallEnd = {readonly lines: readonly string[]; readonly error: string | null} | {readonly signal: 'SIGINT'};
+type SimulatedUninstallResult = {readonly lines: readonly string[]; readonly error: string | null} | {readonly signal: 'SIGINT'};
 
-const pace = {before: 700, delete: 900};
+const uninstallDelaysMs = {before: 700, delete: 900};
 
-const written = statusWrites('uninstall');
+const checkUninstallTransition = createTransitionCheck('uninstall');
 
-const failed = (error: string, lines: readonly string[] = []): UninstallEnd => ({lines, error});
+const failUninstall = (error: string, lines: readonly string[] = []): SimulatedUninstallResult => ({lines, error});
 
 /** Since 4.3, Helm checks ownership metadata and skips resources that do not belong to the release. */
-const isForeign = (object: ManifestObject, {name, namespace}: UninstallRequest, {live, major, minor}: RollbackWorld): boolean => {
+const failsOwnershipCheck = (object: ManifestObject, {name, namespace}: SimulatedUninstallRequest, {live, major, minor}: HelmSimulation): boolean => {
 	const value = live.get(object);
-	const {managedBy, release, namespace: where} = marksOf(value);
-	return value !== null && (major > 4 || (major === 4 && minor >= 3)) && !(managedBy === 'Helm' && release === name && where === namespace);
+	const {managedBy, release, namespace: ownerNamespace} = readHelmOwnership(value);
+	return value !== null && (major > 4 || (major === 4 && minor >= 3)) && !(managedBy === 'Helm' && release === name && ownerNamespace === namespace);
 };
 
-const toBuild = ({document}: ManifestObject): boolean => uninstallPolicy(document) === null;
+const hasNoResourcePolicy = ({document}: ManifestObject): boolean => getUninstallPolicy(document) === null;
 
-type Deleted = {readonly lines: readonly string[]; readonly deleted: readonly ManifestObject[]};
+type ResourceDeletionResult = {readonly lines: readonly string[]; readonly deleted: readonly ManifestObject[]};
 
 /**
  * Deletes the manifest's resources, except those with a keep policy and, since Helm 4.3, those the release does not
  * own. Returns null if the manifest cannot be built.
  */
-const deleteAll = (manifest: string, request: UninstallRequest, world: RollbackWorld): Deleted | null => {
-	const {live, kinds, clock} = world;
+const deleteManifestResources = (manifest: string, request: SimulatedUninstallRequest, simulation: HelmSimulation): ResourceDeletionResult | null => {
+	const {live, kinds, clock} = simulation;
 	const documents = splitManifest(manifest);
-	const objects = manifestObjects(documents, request.namespace, kinds);
-	const kept = objects.filter(object => !toBuild(object) && isKeptAtUninstall(object.document));
-	const built = objects.filter(object => toBuild(object));
+	const objects = resolveManifestObjects(documents, request.namespace, kinds);
+	const kept = objects.filter(object => !hasNoResourcePolicy(object) && isKeptAtUninstall(object.document));
+	const candidates = objects.filter(object => hasNoResourcePolicy(object));
 	const isServed = ({apiVersion, kind}: ManifestObject): boolean => kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
-	const isBuilt = documents.every(({faults}) => !faults.some(fault => stopsHelm(fault))) && built.every(object => isServed(object));
-	if (!isBuilt) {
+	const canBuild = documents.every(({faults}) => !faults.some(fault => blocksHelmBuild(fault))) && candidates.every(object => isServed(object));
+	if (!canBuild) {
 		return null;
 	}
 
-	const foreign = built.filter(object => isForeign(object, request, world));
-	const deleted = built.filter(object => live.get(object) !== null && !foreign.includes(object));
+	const notOwned = candidates.filter(object => failsOwnershipCheck(object, request, simulation));
+	const deleted = candidates.filter(object => live.get(object) !== null && !notOwned.includes(object));
 	for (const object of deleted) {
-		deleteObject(live, object, {time: serverSeconds(clock.now())});
+		deleteObject(live, object, {time: formatServerTimestamp(clock.now())});
 	}
 
 	return {
 		deleted,
 		lines: [
 			...kept.length === 0 ? [] : ['These resources were kept due to the resource policy:', ...kept.map(({kind, name}) => `[${kind}] ${name}`), ''],
-			...foreign.length === 0 ? [] : [`${foreign.length} resource(s) were not deleted because they are not owned by this release:`, ...foreign.map(({kind, name}) => `[${kind}] ${name}`), ''],
+			...notOwned.length === 0 ? [] : [`${notOwned.length} resource(s) were not deleted because they are not owned by this release:`, ...notOwned.map(({kind, name}) => `[${kind}] ${name}`), ''],
 		],
 	};
 };
@@ -77,40 +77,40 @@ const deleteAll = (manifest: string, request: UninstallRequest, world: RollbackW
  * built or Helm is interrupted. Resources with finalizers remain Terminating, but Helm still deletes the records, even
  * if the wait times out (verified with 3.22.0 and 4.3.1).
  */
-export const uninstallRelease = async (request: UninstallRequest, world: RollbackWorld, signal: AbortSignal): Promise<UninstallEnd> => {
-	const {records, live, clock, major} = world;
+export const simulateUninstall = async (request: SimulatedUninstallRequest, simulation: HelmSimulation, signal: AbortSignal): Promise<SimulatedUninstallResult> => {
+	const {records, live, clock, major} = simulation;
 	const {name, keepHistory} = request;
 	const release = createReleaseRecords(records, clock, request, major);
 	const history = release.history();
 	const last = history.at(-1);
 	if (last === undefined) {
-		return failed(release.exist() ? 'uninstall: Release not loaded: no release provided' : `uninstall: Release not loaded: ${name}: release: not found`);
+		return failUninstall(release.exist() ? 'uninstall: Release not loaded: no release provided' : `uninstall: Release not loaded: ${name}: release: not found`);
 	}
 
-	const done = `release "${name}" uninstalled`;
+	const successMessage = `release "${name}" uninstalled`;
 	const {status} = last.release;
 	if (request.dryRun) {
-		return {lines: [done], error: null};
+		return {lines: [successMessage], error: null};
 	}
 
 	const purge = (): void => {
-		for (const held of release.history()) {
-			release.remove(held);
+		for (const record of release.history()) {
+			release.remove(record);
 		}
 	};
 
 	if (status === 'uninstalled') {
 		if (keepHistory) {
-			return failed(`the release named "${name}" is already deleted`);
+			return failUninstall(`the release named "${name}" is already deleted`);
 		}
 
 		purge();
-		return {lines: [done], error: null};
+		return {lines: [successMessage], error: null};
 	}
 
-	const labels = customLabels(last.object);
-	let json = changed(last.release.json, {
-		'info.status': isStatus(status) && status !== 'uninstalling' ? written('last', status, 'uninstalling') : 'uninstalling',
+	const labels = getCustomLabels(last.object);
+	let json = setReleaseFields(last.release.json, {
+		'info.status': isReleaseStatus(status) && status !== 'uninstalling' ? checkUninstallTransition('last', status, 'uninstalling') : 'uninstalling',
 		'info.deleted': new Date(clock.now()).toISOString(),
 		'info.description': 'Deletion in progress (or silently failed)',
 	});
@@ -119,31 +119,31 @@ export const uninstallRelease = async (request: UninstallRequest, world: Rollbac
 		release.update(json, labels);
 	};
 
-	const hookWorld = {
+	const hookContext = {
 		hooks: request.hooks ? last.release.hooks : [],
 		clock,
 		signal,
 		save,
 	};
-	await clock.sleep(pace.before, signal);
-	json = await runHooks('pre-delete', json, hookWorld);
+	await clock.sleep(uninstallDelaysMs.before, signal);
+	json = await runHooks('pre-delete', json, hookContext);
 	save(json);
 	if (signal.aborted) {
 		return {signal: 'SIGINT'};
 	}
 
-	const gone = deleteAll(last.release.manifest, request, world);
-	if (gone === null) {
-		return failed(`failed to delete release: ${name}`);
+	const deletion = deleteManifestResources(last.release.manifest, request, simulation);
+	if (deletion === null) {
+		return failUninstall(`failed to delete release: ${name}`);
 	}
 
-	await clock.sleep(pace.delete, signal);
+	await clock.sleep(uninstallDelaysMs.delete, signal);
 	if (signal.aborted) {
 		return {signal: 'SIGINT'};
 	}
 
 	const errors: string[] = [];
-	if (request.wait !== null && gone.deleted.some(object => live.get(object) !== null)) {
+	if (request.wait !== null && deletion.deleted.some(object => live.get(object) !== null)) {
 		await clock.sleep(request.wait, signal);
 		if (signal.aborted) {
 			return {signal: 'SIGINT'};
@@ -152,21 +152,21 @@ export const uninstallRelease = async (request: UninstallRequest, world: Rollbac
 		errors.push('context deadline exceeded');
 	}
 
-	json = await runHooks('post-delete', json, hookWorld);
+	json = await runHooks('post-delete', json, hookContext);
 	if (signal.aborted) {
 		return {signal: 'SIGINT'};
 	}
 
 	if (keepHistory) {
 		const others = release.history().filter(({object, version}) => object.labels['status'] === 'deployed' && version !== last.version);
-		for (const held of others) {
-			release.update(changed(held.release.json, {'info.status': written('every-deployed', 'deployed', 'superseded')}), held.object.labels);
+		for (const record of others) {
+			release.update(setReleaseFields(record.release.json, {'info.status': checkUninstallTransition('every-deployed', 'deployed', 'superseded')}), record.object.labels);
 		}
 
-		save(changed(json, {'info.status': written('last', 'uninstalling', 'uninstalled'), 'info.description': request.description ?? 'Uninstallation complete'}));
+		save(setReleaseFields(json, {'info.status': checkUninstallTransition('last', 'uninstalling', 'uninstalled'), 'info.description': request.description ?? 'Uninstallation complete'}));
 	} else {
 		purge();
 	}
 
-	return errors.length === 0 ? {lines: [...gone.lines, done], error: null} : failed(`uninstallation completed with ${errors.length} error(s): ${errors.join('; ')}`, gone.lines);
+	return errors.length === 0 ? {lines: [...deletion.lines, successMessage], error: null} : failUninstall(`uninstallation completed with ${errors.length} error(s): ${errors.join('; ')}`, deletion.lines);
 };

@@ -9,13 +9,13 @@ export const systemClock: Clock = {
 			return;
 		}
 
-		const end = (): void => {
+		const finish = (): void => {
 			clearTimeout(timer);
-			signal.removeEventListener('abort', end);
+			signal.removeEventListener('abort', finish);
 			resolve();
 		};
 
-		const timer = setTimeout(end, milliseconds);
-		signal.addEventListener('abort', end);
+		const timer = setTimeout(finish, milliseconds);
+		signal.addEventListener('abort', finish);
 	}),
 };

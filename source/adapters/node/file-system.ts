@@ -4,27 +4,27 @@ import {listBackups, readBackup, writeBackup} from './backup.ts';
 import {appendJournal, readJournal} from './journal.ts';
 import {readInput} from './read-input.ts';
 import {saveFile} from './save-file.ts';
-import {helmOutputFolder, stateFolder, unreadable, unwritable} from './state-folder.ts';
+import {getHelmOutputDirectory, getStateDirectory, failStateUnreadable, failStateUnwritable} from './state-folder.ts';
 
 /**
  * Stores the journal and backups in the state directory (from `XDG_STATE_HOME` or `HOME`), which is created on first
  * write.
  */
 export const createFileSystem = (environment: Readonly<Record<string, string | undefined>>): FileSystem => {
-	const state = stateFolder(environment);
+	const stateDirectory = getStateDirectory(environment);
 	return {
-		journal: async entry => appendJournal(state, entry),
-		backup: async (id, files) => writeBackup(state, id, files),
-		listBackups: async () => listBackups(state),
-		readBackup: async id => readBackup(state, id),
-		readJournal: async () => readJournal(state),
+		journal: async entry => appendJournal(stateDirectory, entry),
+		backup: async (id, files) => writeBackup(stateDirectory, id, files),
+		listBackups: async () => listBackups(stateDirectory),
+		readBackup: async id => readBackup(stateDirectory, id),
+		readJournal: async () => readJournal(stateDirectory),
 		async readHelmLog(start) {
-			const {readLostOutput} = await import('../helm/output-file.ts');
-			const folder = helmOutputFolder(environment);
+			const {readOrphanedOutput: readLostOutput} = await import('../helm/output-file.ts');
+			const folder = getHelmOutputDirectory(environment);
 			try {
 				return ok(await readLostOutput(folder, start));
 			} catch (error) {
-				return unreadable(folder, error);
+				return failStateUnreadable(folder, error);
 			}
 		},
 		async replaceHelmLog(file, redacted) {
@@ -32,7 +32,7 @@ export const createFileSystem = (environment: Readonly<Record<string, string | u
 			try {
 				return ok(await replaceOutput(file, redacted));
 			} catch (error) {
-				return unwritable(file, error);
+				return failStateUnwritable(file, error);
 			}
 		},
 		saveFile,

@@ -2,12 +2,12 @@ import {open, readFile, type FileHandle} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {journalFormat, readEntries, type JournalEntry} from '../../core/journal/journal-text.ts';
-import {fileErrorCode} from '../../core/problem/file-error.ts';
+import {journalFormat, parseJournal, type JournalEntry} from '../../core/journal/journal-text.ts';
+import {getFileErrorCode} from '../../core/problem/file-error.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
-import {flushFolder, privateFolder, unreadable, unwritable} from './state-folder.ts';
+import {syncDirectory, createPrivateDirectory, failStateUnreadable, failStateUnwritable} from './state-folder.ts';
 
-const newline = 0x0A;
+const newlineByte = 0x0A;
 
 /** Detects a last line truncated by a crash or a full disk, so that the next entry can start on a new line. */
 const endsMidLine = async (handle: FileHandle, size: number): Promise<boolean> => {
@@ -16,11 +16,11 @@ const endsMidLine = async (handle: FileHandle, size: number): Promise<boolean> =
 	}
 
 	const {buffer, bytesRead} = await handle.read(new Uint8Array(1), 0, 1, size - 1);
-	return bytesRead === 1 && buffer[0] !== newline;
+	return bytesRead === 1 && buffer[0] !== newlineByte;
 };
 
 /** Returns null if the UID has no user name, which is common in containers. */
-const personHere = (): string | null => {
+const getSystemUsername = (): string | null => {
 	try {
 		return os.userInfo().username;
 	} catch {
@@ -33,9 +33,9 @@ const personHere = (): string | null => {
  * `person` defaults to the operating system user. Errors: `state-unwritable`.
  */
 export const appendJournal = async (folder: string, entry: JournalEntry): Promise<Result<null>> => {
-	const made = await privateFolder(folder);
-	if (!made.ok) {
-		return made;
+	const created = await createPrivateDirectory(folder);
+	if (!created.ok) {
+		return created;
 	}
 
 	const file = path.join(folder, 'journal.jsonl');
@@ -47,16 +47,16 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 			await handle.chmod(0o600);
 		}
 
-		const line = `${JSON.stringify({format: journalFormat, ...entry, person: entry.person ?? personHere(), host: os.hostname(), pid: process.pid})}\n`;
+		const line = `${JSON.stringify({format: journalFormat, ...entry, person: entry.person ?? getSystemUsername(), host: os.hostname(), pid: process.pid})}\n`;
 		await handle.appendFile(await endsMidLine(handle, size) ? `\n${line}` : line);
 		await handle.sync();
 		if (size === 0) {
-			await flushFolder(folder);
+			await syncDirectory(folder);
 		}
 
 		return ok(null);
 	} catch (error) {
-		return unwritable(file, error);
+		return failStateUnwritable(file, error);
 	} finally {
 		await handle?.close();
 	}
@@ -66,8 +66,8 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 export const readJournal = async (folder: string): Promise<Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>> => {
 	const file = path.join(folder, 'journal.jsonl');
 	try {
-		return ok(readEntries(await readFile(file, 'utf8')));
+		return ok(parseJournal(await readFile(file, 'utf8')));
 	} catch (error) {
-		return fileErrorCode(error) === 'ENOENT' ? ok({entries: [], unreadable: 0}) : unreadable(file, error);
+		return getFileErrorCode(error) === 'ENOENT' ? ok({entries: [], unreadable: 0}) : failStateUnreadable(file, error);
 	}
 };

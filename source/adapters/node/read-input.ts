@@ -1,25 +1,25 @@
 import {open, stat} from 'node:fs/promises';
 import process from 'node:process';
-import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
+import {getFileErrorCode, describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
-const interrupted = (name: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${name} was interrupted.`);
+const failReadInterrupted = (name: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${name} was interrupted.`);
 
 /** Larger files are streamed. */
-const smallFile = 1024 * 1024;
+const maxSingleReadBytes = 1024 * 1024;
 
-const tooLarge = (name: string, limit: number): ReturnType<typeof fail> => fail('input-unreadable', `${name} is larger than ${limit} bytes.`, 'Pass only the Secrets or ConfigMaps that contain release records.');
+const failInputTooLarge = (name: string, limit: number): ReturnType<typeof fail> => fail('input-unreadable', `${name} is larger than ${limit} bytes.`, 'Pass only the Secrets or ConfigMaps that contain release records.');
 
-const within = (bytes: Uint8Array, name: string, limit: number): Result<Uint8Array> => bytes.byteLength > limit ? tooLarge(name, limit) : ok(bytes);
+const checkSizeLimit = (bytes: Uint8Array, name: string, limit: number): Result<Uint8Array> => bytes.byteLength > limit ? failInputTooLarge(name, limit) : ok(bytes);
 
 /** Stops as soon as the limit is exceeded, so that an endless stream cannot exhaust memory. */
-const collect = async (chunks: AsyncIterable<Uint8Array>, name: string, limit: number): Promise<Result<Uint8Array>> => {
+const collectChunks = async (chunks: AsyncIterable<Uint8Array>, name: string, limit: number): Promise<Result<Uint8Array>> => {
 	const parts: Uint8Array[] = [];
 	let size = 0;
 	for await (const chunk of chunks) {
 		size += chunk.byteLength;
 		if (size > limit) {
-			return tooLarge(name, limit);
+			return failInputTooLarge(name, limit);
 		}
 
 		parts.push(chunk);
@@ -31,68 +31,68 @@ const collect = async (chunks: AsyncIterable<Uint8Array>, name: string, limit: n
 /**
  * Stops waiting when the signal aborts. Opening or reading a pipe without a writer cannot be canceled any other way.
  */
-const unlessAborted = async (work: Promise<Result<Uint8Array>>, name: string, signal: AbortSignal): Promise<Result<Uint8Array>> => {
+const raceWithAbort = async (pendingRead: Promise<Result<Uint8Array>>, name: string, signal: AbortSignal): Promise<Result<Uint8Array>> => {
 	if (signal.aborted) {
-		return interrupted(name);
+		return failReadInterrupted(name);
 	}
 
 	const {promise, resolve} = Promise.withResolvers<Result<Uint8Array>>();
-	const end = (): void => {
-		resolve(interrupted(name));
+	const onAbort = (): void => {
+		resolve(failReadInterrupted(name));
 	};
 
-	signal.addEventListener('abort', end);
+	signal.addEventListener('abort', onAbort);
 	try {
-		return await Promise.race([work, promise]);
+		return await Promise.race([pendingRead, promise]);
 	} finally {
-		signal.removeEventListener('abort', end);
+		signal.removeEventListener('abort', onAbort);
 	}
 };
 
-const readFile = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => {
+const readInputFile = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => {
 	try {
-		const found = await stat(path);
-		if (found.isDirectory()) {
+		const stats = await stat(path);
+		if (stats.isDirectory()) {
 			return fail('usage', `${path} is a directory, but a file is required.`, 'Use --from to open a directory.');
 		}
 
 		const handle = await open(path, 'r');
-		if (!found.isFile() || found.size > smallFile) {
-			return await collect(handle.createReadStream({signal}), path, limit);
+		if (!stats.isFile() || stats.size > maxSingleReadBytes) {
+			return await collectChunks(handle.createReadStream({signal}), path, limit);
 		}
 
 		// A directory can contain many small files, and creating a stream for each costs more than reading it.
 		try {
-			return within(await handle.readFile({signal}), path, limit);
+			return checkSizeLimit(await handle.readFile({signal}), path, limit);
 		} finally {
 			await handle.close();
 		}
 	} catch (error) {
 		if (signal.aborted) {
-			return interrupted(path);
+			return failReadInterrupted(path);
 		}
 
-		return fileErrorCode(error) === 'ENOENT'
+		return getFileErrorCode(error) === 'ENOENT'
 			? fail('not-found', `File ${path} does not exist.`, 'Check the path; a dash (-) reads standard input.')
-			: fail('input-unreadable', `Cannot read ${path}: ${fileErrorWords(error)}.`);
+			: fail('input-unreadable', `Cannot read ${path}: ${describeFileError(error)}.`);
 	}
 };
 
 const readStandardInput = async (limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => {
 	const {stdin} = process;
 	// An open pipe would keep the process alive after its work is done.
-	const leave = (): void => {
+	const closeStdin = (): void => {
 		stdin.destroy();
 	};
 
-	signal.addEventListener('abort', leave);
+	signal.addEventListener('abort', closeStdin);
 	try {
-		return await collect(stdin, 'Standard input', limit);
+		return await collectChunks(stdin, 'Standard input', limit);
 	} catch (error) {
-		return signal.aborted ? interrupted('standard input') : fail('input-unreadable', `Cannot read standard input: ${fileErrorWords(error)}.`);
+		return signal.aborted ? failReadInterrupted('standard input') : fail('input-unreadable', `Cannot read standard input: ${describeFileError(error)}.`);
 	} finally {
-		signal.removeEventListener('abort', leave);
-		leave();
+		signal.removeEventListener('abort', closeStdin);
+		closeStdin();
 	}
 };
 
@@ -102,5 +102,5 @@ const readStandardInput = async (limit: number, signal: AbortSignal): Promise<Re
  * `interrupted`.
  */
 export const readInput = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => path === '-'
-	? unlessAborted(readStandardInput(limit, signal), 'standard input', signal)
-	: unlessAborted(readFile(path, limit, signal), path, signal);
+	? raceWithAbort(readStandardInput(limit, signal), 'standard input', signal)
+	: raceWithAbort(readInputFile(path, limit, signal), path, signal);

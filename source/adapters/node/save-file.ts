@@ -1,14 +1,14 @@
 import {randomBytes} from 'node:crypto';
 import {lstat, open, rename, rm} from 'node:fs/promises';
 import path from 'node:path';
-import {fileErrorCode, fileErrorWords} from '../../core/problem/file-error.ts';
+import {getFileErrorCode, describeFileError} from '../../core/problem/file-error.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 
-const unsaved = (file: string, error: unknown): ReturnType<typeof fail> => fileErrorCode(error) === 'EEXIST'
+const failSave = (file: string, error: unknown): ReturnType<typeof fail> => getFileErrorCode(error) === 'EEXIST'
 	? fail('usage', `${file} already exists and was not overwritten.`, 'Choose another path, or pass --overwrite.')
-	: fail('usage', `Cannot write ${file}: ${fileErrorWords(error)}.`, 'Choose another path.');
+	: fail('usage', `Cannot write ${file}: ${describeFileError(error)}.`, 'Choose another path.');
 
-const writeNew = async (file: string, content: string): Promise<void> => {
+const createPrivateFile = async (file: string, content: string): Promise<void> => {
 	const handle = await open(file, 'wx', 0o600);
 	try {
 		await handle.writeFile(content);
@@ -22,21 +22,21 @@ const writeNew = async (file: string, content: string): Promise<void> => {
 };
 
 /** Writes a temporary file and renames it, so that a crash never leaves a partial or world-readable file. */
-const replace = async (file: string, content: string): Promise<void> => {
-	const aside = path.join(path.dirname(file), `.${path.basename(file)}.${randomBytes(6).toString('hex')}`);
-	await writeNew(aside, content);
+const replaceFileAtomically = async (file: string, content: string): Promise<void> => {
+	const temporaryFile = path.join(path.dirname(file), `.${path.basename(file)}.${randomBytes(6).toString('hex')}`);
+	await createPrivateFile(temporaryFile, content);
 	try {
-		await rename(aside, file);
+		await rename(temporaryFile, file);
 	} catch (error) {
-		await rm(aside, {force: true});
+		await rm(temporaryFile, {force: true});
 		throw error;
 	}
 };
 
-const isFile = async (file: string): Promise<boolean> => {
+const isReplaceableFile = async (file: string): Promise<boolean> => {
 	try {
-		const found = await lstat(file);
-		return found.isFile() || found.isSymbolicLink();
+		const stats = await lstat(file);
+		return stats.isFile() || stats.isSymbolicLink();
 	} catch {
 		return true; // The write will report any error.
 	}
@@ -50,13 +50,13 @@ const isFile = async (file: string): Promise<boolean> => {
 export const saveFile = async (file: string, content: string, overwrite: boolean): Promise<Result<string>> => {
 	const target = path.resolve(file);
 	try {
-		if (overwrite && !await isFile(target)) {
+		if (overwrite && !await isReplaceableFile(target)) {
 			return fail('usage', `Cannot overwrite ${target}: it is not a regular file.`, 'Choose another path.');
 		}
 
-		await (overwrite ? replace(target, content) : writeNew(target, content));
+		await (overwrite ? replaceFileAtomically(target, content) : createPrivateFile(target, content));
 		return ok(target);
 	} catch (error) {
-		return unsaved(target, error);
+		return failSave(target, error);
 	}
 };

@@ -1,31 +1,31 @@
-import {addressOf} from '../../core/manifest/address.ts';
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
-import type {Problem, Result} from '../../core/problem/problem.ts';
+import {formatResourceAddress} from '../../core/manifest/address.ts';
+import {isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
+import type {AppError, Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {Cluster, ListQuery, LiveAnswer} from '../../ports/cluster.ts';
-import {outcome, type Trace} from './trace.ts';
+import type {Cluster, ListQuery, ResourceLookup} from '../../ports/cluster.ts';
+import {formatTraceResult, type Trace} from './trace.ts';
 
-const countsOf = (answers: ReadonlyArray<Result<LiveAnswer>>): string => {
-	const counts = Object.entries(Object.groupBy(answers, answer => answer.ok ? answer.value.found : 'failed')).map(([word, group]) => `${group.length} ${word}`);
-	const problems = new Map(answers.flatMap(answer => answer.ok ? [] : [[answer.problem.message, answer.problem] as const]));
-	return [counts.join(', '), ...problems.values().map(({code, message}: Problem) => `${code}: ${message}`)].join('; ');
+const summarizeReadResults = (responses: ReadonlyArray<Result<ResourceLookup>>): string => {
+	const counts = Object.entries(Object.groupBy(responses, response => response.ok ? response.value.found : 'failed')).map(([status, group]) => `${group.length} ${status}`);
+	const errors = new Map(responses.flatMap(response => response.ok ? [] : [[response.problem.message, response.problem] as const]));
+	return [counts.join(', '), ...errors.values().map(({code, message}: AppError) => `${code}: ${message}`)].join('; ');
 };
 
-const scopeOf = ({apiVersion, kind, namespace, labelSelector, fieldSelector, limit}: ListQuery): string => [
+const formatListQuery = ({apiVersion, kind, namespace, labelSelector, fieldSelector, limit}: ListQuery): string => [
 	`${kind} (${apiVersion}) in ${namespace ?? 'all namespaces'}`,
 	...labelSelector === null ? [] : [`with ${labelSelector}`],
 	...fieldSelector === null ? [] : [`where ${fieldSelector}`],
 	...limit === null ? [] : [`at most ${limit}`],
 ].join(', ');
 
-const nameOf = (object: JsonValue): string => {
+const formatTracedResource = (object: JsonValue): string => {
 	const value = isApiObject(object) ? object : {};
-	const metadata = objectAt(value, 'metadata');
-	return addressOf({
-		apiVersion: textAt(value, 'apiVersion') ?? '',
-		kind: textAt(value, 'kind') ?? '',
-		namespace: textAt(metadata, 'namespace'),
-		name: textAt(metadata, 'name') ?? '',
+	const metadata = getObjectField(value, 'metadata');
+	return formatResourceAddress({
+		apiVersion: getStringField(value, 'apiVersion') ?? '',
+		kind: getStringField(value, 'kind') ?? '',
+		namespace: getStringField(metadata, 'namespace'),
+		name: getStringField(metadata, 'name') ?? '',
 	});
 };
 
@@ -33,44 +33,44 @@ const nameOf = (object: JsonValue): string => {
 export const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 	async identity(signal) {
 		const result = await cluster.identity(signal);
-		trace('get cluster identity', outcome(result, ({uid}) => uid ?? 'no uid'));
+		trace('get cluster identity', formatTraceResult(result, ({uid}) => uid ?? 'no uid'));
 		return result;
 	},
 	async discover(signal) {
 		const result = await cluster.discover(signal);
-		trace('discover API resources', outcome(result, ({kinds, unanswered}) => `${kinds.length} kinds${unanswered.length === 0 ? '' : `, no response from ${unanswered.join(', ')}`}`));
+		trace('discover API resources', formatTraceResult(result, ({kinds, unavailableGroups: unanswered}) => `${kinds.length} kinds${unanswered.length === 0 ? '' : `, no response from ${unanswered.join(', ')}`}`));
 		return result;
 	},
-	async look(target, signal) {
-		const result = await cluster.look(target, signal);
-		trace(`get metadata of ${addressOf(target)}`, outcome(result, object => object === null ? 'absent' : `resourceVersion ${object.resourceVersion ?? 'unknown'}`));
+	async getMetadata(target, signal) {
+		const result = await cluster.getMetadata(target, signal);
+		trace(`get metadata of ${formatResourceAddress(target)}`, formatTraceResult(result, object => object === null ? 'absent' : `resourceVersion ${object.resourceVersion ?? 'unknown'}`));
 		return result;
 	},
 	async read(targets, signal) {
-		const answers = await cluster.read(targets, signal);
-		trace(`read ${targets.length === 1 ? addressOf(targets[0]!) : `${targets.length} resources`}`, countsOf(answers));
-		return answers;
+		const responses = await cluster.read(targets, signal);
+		trace(`read ${targets.length === 1 ? formatResourceAddress(targets[0]!) : `${targets.length} resources`}`, summarizeReadResults(responses));
+		return responses;
 	},
 	async list(query, signal) {
 		const result = await cluster.list(query, signal);
-		trace(`list ${scopeOf(query)}`, outcome(result, objects => `${objects.length} resources`));
+		trace(`list ${formatListQuery(query)}`, formatTraceResult(result, objects => `${objects.length} resources`));
 		return result;
 	},
 	async dryRunApply(query, signal) {
 		const result = await cluster.dryRunApply(query, signal);
-		trace(`dry-run apply ${nameOf(query.object)}${query.force ? ', conflicts forced' : ''}`, outcome(result, answer => {
-			switch (answer.kind) {
+		trace(`dry-run apply ${formatTracedResource(query.object)}${query.force ? ', conflicts forced' : ''}`, formatTraceResult(result, response => {
+			switch (response.kind) {
 				case 'applied': {
 					return 'applied';
 				}
 
 				case 'conflict': {
-					return `${answer.conflicts.length} conflicts`;
+					return `${response.conflicts.length} conflicts`;
 				}
 
 				case 'refused': {
 					// The server's message is omitted because it can quote the resource's contents.
-					return `rejected, ${answer.code}`;
+					return `rejected, ${response.code}`;
 				}
 			}
 		}));
@@ -78,17 +78,17 @@ export const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 	},
 	async log(query, signal) {
 		const result = await cluster.log(query, signal);
-		trace(`get logs of ${query.namespace}/${query.pod}, container ${query.container}${query.previous ? ', previous instance' : ''}`, outcome(result, lines => lines === null ? 'none' : `${lines.length} lines`));
+		trace(`get logs of ${query.namespace}/${query.pod}, container ${query.container}${query.previous ? ', previous instance' : ''}`, formatTraceResult(result, lines => lines === null ? 'none' : `${lines.length} lines`));
 		return result;
 	},
-	async may(questions, signal) {
-		const result = await cluster.may(questions, signal);
-		trace(`check ${questions.length} permissions`, outcome(result, answers => `${answers.filter(answer => answer === true).length} allowed, ${answers.filter(answer => answer === false).length} denied`));
+	async checkAccess(permissions, signal) {
+		const result = await cluster.checkAccess(permissions, signal);
+		trace(`check ${permissions.length} permissions`, formatTraceResult(result, responses => `${responses.filter(response => response === true).length} allowed, ${responses.filter(response => response === false).length} denied`));
 		return result;
 	},
 	async whoAmI(signal) {
 		const result = await cluster.whoAmI(signal);
-		trace('get current user', outcome(result, person => person === null ? 'unknown' : 'identified'));
+		trace('get current user', formatTraceResult(result, user => user === null ? 'unknown' : 'identified'));
 		return result;
 	},
 });

@@ -6,11 +6,11 @@ import path from 'node:path';
  * Relative values are ignored, as the XDG Base Directory Specification requires, so the result never depends on the
  * working directory.
  */
-export const xdgFolder = (environment: Readonly<Record<string, string | undefined>>, variable: string, ...below: readonly string[]): string => {
-	const chosen = environment[variable];
+export const getXdgDirectory = (environment: Readonly<Record<string, string | undefined>>, variable: string, ...fallbackSegments: readonly string[]): string => {
+	const configured = environment[variable];
 	const home = environment['HOME'];
-	const base = chosen !== undefined && path.isAbsolute(chosen)
-		? chosen
-		: path.join(home !== undefined && path.isAbsolute(home) ? home : os.homedir(), ...below);
+	const base = configured !== undefined && path.isAbsolute(configured)
+		? configured
+		: path.join(home !== undefined && path.isAbsolute(home) ? home : os.homedir(), ...fallbackSegments);
 	return path.join(base, 'helm-triage');
 };

@@ -1,18 +1,18 @@
 import type {FlagValues} from '../../core/command/flags.ts';
-import {groupReleases} from '../../core/ledger/group-releases.ts';
+import {buildReleaseRows} from '../../core/ledger/group-releases.ts';
 import {parseRecordName} from '../../core/object/record-name.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
 import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import type {Shown} from '../../core/text/shown.ts';
-import {parts} from '../../use-cases/show-part.ts';
-import type {Run} from '../call.ts';
+import type {SafeText} from '../../core/text/shown.ts';
+import {releaseParts} from '../../use-cases/show-part.ts';
+import type {CliRuntime} from '../call.ts';
 import type {Command, Flag} from '../command.ts';
 import {globalFlags} from '../parse/global-flags.ts';
-import {findFlag, flagAwaitingValue, longNames, parseFlags, splitCommand} from '../parse/parse-flags.ts';
-import {parseRelease} from '../parse/release-name.ts';
-import {sessionOptions} from '../parse/session-options.ts';
-import {commandNames, loadCommand, type Registry} from '../registry.ts';
-import {flagsOf} from '../usage.ts';
+import {findFlag, findFlagAwaitingValue, getLongFlagNames, parseFlags, splitCommand} from '../parse/parse-flags.ts';
+import {parseReleaseArgument} from '../parse/release-name.ts';
+import {parseSessionOptions} from '../parse/session-options.ts';
+import {listCommandNames, loadCommand, type CommandRegistry} from '../registry.ts';
+import {getCommandFlags} from '../usage.ts';
 
 /** Printed instead of candidates when the shell should complete file names. */
 const filesDirective = ':files';
@@ -20,7 +20,7 @@ const filesDirective = ':files';
 const lookupTimeoutMs = 3000;
 
 // The scripts redirect standard input so that a credential plugin cannot prompt in the middle of a command line.
-const scripts: ReadonlyMap<string, string> = new Map(Object.entries({
+const completionScripts: ReadonlyMap<string, string> = new Map(Object.entries({
 	bash: `_helm_triage() {
   # COMP_WORDS splits at = : and @, so split the line again at spaces only.
   local line="\${COMP_LINE:0:COMP_POINT}" words candidate
@@ -79,48 +79,48 @@ export const completion: Command = {
 	],
 	flags: [],
 	outputs: ['text'],
-	async run({words, output}) {
-		const script = scripts.get(words.join(' '));
+	async run({positionals, output}) {
+		const script = completionScripts.get(positionals.join(' '));
 		if (script === undefined) {
-			const message = words.length === 0 ? 'completion requires a shell name.' : `Unsupported shell "${words.join(' ')}".`;
+			const message = positionals.length === 0 ? 'completion requires a shell name.' : `Unsupported shell "${positionals.join(' ')}".`;
 			return output.problem(fail('usage', message, 'Choose bash, zsh or fish.').problem);
 		}
 
-		output.print(script as Shown);
+		output.print(script as SafeText);
 		return 0;
 	},
 };
 
 /** Prints the candidates for the last argument of `line`, one per line. Errors result in no candidates. */
-export const printCompletions = async (line: readonly string[], commands: Registry, run: Run): Promise<ExitCode> => {
+export const printCompletions = async (line: readonly string[], commands: CommandRegistry, run: CliRuntime): Promise<ExitCode> => {
 	const current = line.at(-1) ?? '';
 	const typed = line.slice(0, -1).map(token => expandArgument(token, run.host.environment));
 	const candidates = await findCandidates(typed, current, commands, run);
 	// Bash inserts candidates unquoted, and names in a file of records can contain anything.
 	const matches = candidates.filter(candidate => candidate.startsWith(current) && /^[\w\-.\/=@]+$/v.test(candidate));
-	run.output.print((candidates.includes(filesDirective) ? filesDirective : [...new Set(matches)].toSorted().join('\n')) as Shown);
+	run.output.print((candidates.includes(filesDirective) ? filesDirective : [...new Set(matches)].toSorted().join('\n')) as SafeText);
 	return 0;
 };
 
 /** Shells pass arguments as typed, so `--kubeconfig ~/prod` and `-n "$NS"` arrive unexpanded. */
-const expandArgument = (token: string, environment: Run['host']['environment']): string => token
+const expandArgument = (token: string, environment: CliRuntime['host']['environment']): string => token
 	.replaceAll(/["']/gv, '')
 	.replace(/^~(?=\/)/v, '$HOME')
 	.replaceAll(/\$\{?(?<name>\w+)\}?/gv, (text, name: string) => environment[name] ?? text);
 
 type CompletionRequest = {
 	readonly current: string;
-	readonly words: readonly string[];
+	readonly positionals: readonly string[];
 	readonly flags: FlagValues;
-	readonly run: Run;
+	readonly run: CliRuntime;
 };
 
-const findCandidates = async (typed: readonly string[], current: string, commands: Registry, run: Run): Promise<readonly string[]> => {
-	const {command: name, tokens} = splitCommand(typed, globalFlags, commandNames(commands));
+const findCandidates = async (typed: readonly string[], current: string, commands: CommandRegistry, run: CliRuntime): Promise<readonly string[]> => {
+	const {command: name, tokens} = splitCommand(typed, globalFlags, listCommandNames(commands));
 	const command = name === null ? null : await loadCommand(commands, name);
-	const known = command === null ? globalFlags : flagsOf(command);
-	const pendingFlag = flagAwaitingValue(tokens.at(-1) ?? '', known);
-	const parsed = parseFlags(pendingFlag === undefined ? tokens : tokens.slice(0, -1), known, '');
+	const knownFlags = command === null ? globalFlags : getCommandFlags(command);
+	const pendingFlag = findFlagAwaitingValue(tokens.at(-1) ?? '', knownFlags);
+	const parsed = parseFlags(pendingFlag === undefined ? tokens : tokens.slice(0, -1), knownFlags, '');
 	if (!parsed.ok) {
 		return [];
 	}
@@ -132,26 +132,26 @@ const findCandidates = async (typed: readonly string[], current: string, command
 
 	if (current.startsWith('-')) {
 		const prefix = current.slice(0, current.indexOf('=') + 1);
-		const flag = findFlag(prefix.slice(0, -1), known);
-		const values = flag === undefined ? known.flatMap(one => longNames(one)) : await completeFlagValue(flag, request);
+		const flag = findFlag(prefix.slice(0, -1), knownFlags);
+		const values = flag === undefined ? knownFlags.flatMap(candidate => getLongFlagNames(candidate)) : await completeFlagValue(flag, request);
 		return values.map(value => value === filesDirective ? value : prefix + value);
 	}
 
 	if (name === null || name === 'help') {
 		const names = [...Object.keys(commands), 'help'];
 		// Completing a command name should not wait for the cluster.
-		return name === 'help' || names.some(one => one.startsWith(current)) ? names : completeRelease(request);
+		return name === 'help' || names.some(candidate => candidate.startsWith(current)) ? names : completeRelease(request);
 	}
 
-	const placeholders = new Set(command?.usage.flatMap(usage => placeholderAt(usage, request.words.length)));
+	const placeholders = new Set(command?.usage.flatMap(usage => getPlaceholdersAt(usage, request.positionals.length)));
 	const candidates = await Promise.all([...placeholders].map(async placeholder => completeArgument(placeholder, request)));
 	return candidates.flat();
 };
 
 /** What a usage line expects at a position, so that a new command gets completion from its usage alone. */
-const placeholderAt = (usage: string, position: number): readonly string[] => {
+const getPlaceholdersAt = (usage: string, position: number): readonly string[] => {
 	const placeholders = usage.split(/ \[?-/v, 1)[0]!.split(' ').slice(1);
-	const placeholder = placeholders[position] ?? placeholders.find(one => /(?:…|\.{3})\]?$/v.test(one));
+	const placeholder = placeholders[position] ?? placeholders.find(candidate => /(?:…|\.{3})\]?$/v.test(candidate));
 	return placeholder?.replaceAll(/NAMESPACE\/|@REVISION|[.\[\]…]/gv, '').split('|') ?? [];
 };
 
@@ -162,15 +162,15 @@ const completeArgument = async (placeholder: string, request: CompletionRequest)
 		}
 
 		case 'REVISION': {
-			return listRevisions(request.words[0] ?? '', request);
+			return listRevisions(request.positionals[0] ?? '', request);
 		}
 
 		case 'PART': {
-			return parts;
+			return releaseParts;
 		}
 
 		case 'RULE': {
-			const {rows} = await import('../../core/runbook/rows.ts');
+			const {runbookRules: rows} = await import('../../core/runbook/rows.ts');
 			return rows.map(({id}) => id);
 		}
 
@@ -191,7 +191,7 @@ const completeFlagValue = async ({name, value, choices}: Flag, request: Completi
 	}
 
 	if (name === 'revision') {
-		return listRevisions(request.words.find(word => !(parts as readonly string[]).includes(word)) ?? '', request);
+		return listRevisions(request.positionals.find(argument => !(releaseParts as readonly string[]).includes(argument)) ?? '', request);
 	}
 
 	// The NAME of a flag is a context, or a confirmation that the user must type.
@@ -210,14 +210,14 @@ const completeRelease = async (request: CompletionRequest): Promise<readonly str
 	const qualifier = current.includes('/') ? current.split('/', 1)[0]! : null;
 	const records = await listRecords(request, qualifier ?? flags.text('namespace'));
 	const local = records.find(({isLocal}) => isLocal)?.namespace;
-	return groupReleases(records.map(object => ({object, decoded: null}))).flatMap(({namespace, name}) => [
+	return buildReleaseRows(records.map(object => ({object, decoded: null}))).flatMap(({namespace, name}) => [
 		...namespace === null || namespace === local ? [name] : [],
 		...namespace !== null && (qualifier !== null || !flags.given('namespace')) ? [`${namespace}/${name}`] : [],
 	]);
 };
 
-const listRevisions = async (word: string, request: CompletionRequest): Promise<readonly string[]> => {
-	const release = parseRelease(word, {namespace: request.flags.text('namespace'), revisions: true});
+const listRevisions = async (argument: string, request: CompletionRequest): Promise<readonly string[]> => {
+	const release = parseReleaseArgument(argument, {namespace: request.flags.text('namespace'), revisions: true});
 	if (!release.ok) {
 		return [];
 	}
@@ -231,18 +231,18 @@ const listRevisions = async (word: string, request: CompletionRequest): Promise<
 type ListedRecord = StoredObject & {readonly isLocal: boolean};
 
 const listRecords = async ({flags, run}: CompletionRequest, namespace: string | null, name: string | null = null): Promise<readonly ListedRecord[]> => {
-	const options = sessionOptions(flags, run.host.environment);
+	const options = parseSessionOptions(flags, run.host.environment);
 	if (!options.ok || options.value.from === '-') {
 		return [];
 	}
 
 	// Pressing Tab must not overwrite the --trace file.
-	const session = await run.worlds.compose({...options.value, readOnly: true, trace: null, requestTimeout: lookupTimeoutMs});
+	const session = await run.backends.compose({...options.value, readOnly: true, trace: null, requestTimeout: lookupTimeoutMs});
 	if (!session.ok) {
 		return [];
 	}
 
-	const {store, place} = session.value;
+	const {store, location: place} = session.value;
 	const listing = await run.output.drain(store.list({namespace, name}, AbortSignal.timeout(lookupTimeoutMs)));
 	return listing.ok ? listing.value.objects.map(object => ({...object, isLocal: object.namespace === place.namespace})) : [];
 };

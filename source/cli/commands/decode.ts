@@ -1,27 +1,27 @@
-import {valued, yes} from '../../core/command/flags.ts';
-import {releaseNameOf} from '../../core/ledger/identity.ts';
-import {readHistory} from '../../core/ledger/read-history.ts';
+import {defineValueFlag, defineBooleanFlag} from '../../core/command/flags.ts';
+import {getRecordReleaseName} from '../../core/ledger/identity.ts';
+import {buildHistory} from '../../core/ledger/read-history.ts';
 import type {History} from '../../core/ledger/types.ts';
 import {parseRecordName} from '../../core/object/record-name.ts';
-import {fail, ok, type ExitCode, type Problem, type Result} from '../../core/problem/problem.ts';
+import {fail, ok, type ExitCode, type AppError, type Result} from '../../core/problem/problem.ts';
 import {saveRecordsHint} from '../../core/record/parse-input.ts';
-import {plural} from '../../core/text/plural.ts';
-import {shown} from '../../core/text/shown.ts';
+import {formatSafeCount} from '../../core/text/plural.ts';
+import {safeText} from '../../core/text/shown.ts';
 import type {Session} from '../../ports/session.ts';
-import {unreadable} from '../../use-cases/choose-revision.ts';
-import {extractRelease} from '../../use-cases/decode-extract.ts';
-import {decodeFile, decodeStored, type DecodedFile, type LocalSession} from '../../use-cases/decode-file.ts';
-import {partOfRevision, parts, type Part} from '../../use-cases/show-part.ts';
-import type {Command, Context} from '../command.ts';
+import {failUnreadableRevision} from '../../use-cases/choose-revision.ts';
+import {extractReleaseToDirectory} from '../../use-cases/decode-extract.ts';
+import {decodeFile, decodeRecordByName, type DecodedFile, type LocalSession} from '../../use-cases/decode-file.ts';
+import {readRevisionPart, releaseParts, type ReleasePart} from '../../use-cases/show-part.ts';
+import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {expectWords} from '../parse/words.ts';
-import {decodeJson} from './decode/json.ts';
-import {decodeText} from './decode/text.ts';
-import {journalReveal} from './show/journal-reveal.ts';
-import {parsePart} from './show/parse-part.ts';
-import {printPart} from './show/print-part.ts';
+import {checkArgumentCount} from '../parse/words.ts';
+import {serializeDecodedRecords} from './decode/json.ts';
+import {formatDecodedRecords} from './decode/text.ts';
+import {recordRevealInJournal} from './show/journal-reveal.ts';
+import {parseRecordPart} from './show/parse-part.ts';
+import {printRecordPart as printPart} from './show/print-part.ts';
 
-export const decode: Command = {
+export const decodeCommand: Command = {
 	name: 'decode',
 	summary: 'Decode a release Secret from a file, a pipe or the cluster',
 	usage: ['decode [SOURCE]', 'decode [SOURCE] PART', 'decode [SOURCE] --extract DIR'],
@@ -32,10 +32,10 @@ export const decode: Command = {
 		'Exits 0 if every record decodes, 8 if one is damaged, 4 if there is none, 2 if the input cannot be read.',
 	],
 	flags: [
-		yes('all', 'With values: include the chart\'s defaults'),
-		yes('reveal', 'With PART: print secrets as stored; recorded in the journal'),
-		yes('redacted', 'With PART: allow redacted output to a file or pipe'),
-		valued('extract DIR', 'text', 'Write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal'),
+		defineBooleanFlag('all', 'With values: include the chart\'s defaults'),
+		defineBooleanFlag('reveal', 'With PART: print secrets as stored; recorded in the journal'),
+		defineBooleanFlag('redacted', 'With PART: allow redacted output to a file or pipe'),
+		defineValueFlag('extract DIR', 'text', 'Write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal'),
 	],
 	outputs: ['table', 'json'],
 	async run(context) {
@@ -44,37 +44,37 @@ export const decode: Command = {
 	},
 };
 
-type Arguments = {readonly source: string; readonly part: Part | null; readonly directory: string | null};
+type DecodeArguments = {readonly source: string; readonly part: ReleasePart | null; readonly directory: string | null};
 
-type Input = DecodedFile & {readonly session: Session | LocalSession};
+type DecodeSource = DecodedFile & {readonly session: Session | LocalSession};
 
-const parseArguments = (context: Context): Result<Arguments> => {
-	const {words, flags, options, canAsk: isInteractive} = context;
+const parseDecodeArguments = (context: CommandContext): Result<DecodeArguments> => {
+	const {positionals, flags, options, canAsk: isInteractive} = context;
 	const defaultSource = options.from ?? (isInteractive ? null : '-');
-	const isSourceOmitted = words.length === 0 || (words.length === 1 && parts.some(part => part === words[0]));
-	const positional = expectWords(isSourceOmitted && defaultSource !== null ? [defaultSource, ...words] : words, 1, 2, decode);
+	const isSourceOmitted = positionals.length === 0 || (positionals.length === 1 && releaseParts.some(part => part === positionals[0]));
+	const positional = checkArgumentCount(isSourceOmitted && defaultSource !== null ? [defaultSource, ...positionals] : positionals, 1, 2, decodeCommand);
 	if (!positional.ok) {
 		return positional;
 	}
 
 	const [source = '-', partName] = positional.value;
 	const directory = flags.text('extract');
-	if (directory !== null && (partName !== undefined || flags.yes('redacted') || flags.yes('all'))) {
+	if (directory !== null && (partName !== undefined || flags.isSet('redacted') || flags.isSet('all'))) {
 		return fail('usage', '--extract writes the whole record as stored, so it cannot be combined with PART, --all or --redacted.');
 	}
 
 	if (partName === undefined) {
-		return directory === null && (flags.yes('reveal') || flags.yes('all'))
+		return directory === null && (flags.isSet('reveal') || flags.isSet('all'))
 			? fail('usage', '--reveal and --all need a PART.', 'For example: `helm-triage decode SOURCE values --reveal`.')
 			: ok({source, part: null, directory});
 	}
 
-	const part = parsePart(partName, context);
+	const part = parseRecordPart(partName, context);
 	return part.ok ? ok({source, part: part.value, directory}) : part;
 };
 
 /** A file that is named like a Secret takes precedence over the cluster, unless `--from` or `--demo` is given. */
-const readSource = async (source: string, {open, openLocal, options, output, signal}: Context): Promise<Result<Input>> => {
+const readSource = async (source: string, {open, openLocal, options, output, signal}: CommandContext): Promise<Result<DecodeSource>> => {
 	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//v, '');
 	const recordName = parseRecordName(objectName);
 	if (recordName === null || (options.from === null && !options.demo)) {
@@ -94,24 +94,24 @@ const readSource = async (source: string, {open, openLocal, options, output, sig
 		return session;
 	}
 
-	const stored = await output.drain(decodeStored(session.value, {namespace: options.namespace, name: recordName.release, objectName}, signal));
+	const stored = await output.drain(decodeRecordByName(session.value, {namespace: options.namespace, name: recordName.release, objectName}, signal));
 	return stored.ok ? ok({...stored.value, session: session.value}) : stored;
 };
 
-const printNotes = ({records, others, faults, notes}: Input, output: Output): void => {
+const printDecodeNotes = ({records, others, faults, notes}: DecodeSource, output: Output): void => {
 	for (const note of [...notes, ...faults.map(({file, line, message}) => `Line ${line}: ${message} (${file})`)]) {
 		output.remark(output.line(note));
 	}
 
 	if (records.length > 0 && others > 0) {
-		output.remark(shown`Skipped ${plural(others, 'other object')}.`);
+		output.remark(safeText`Skipped ${formatSafeCount(others, 'other object')}.`);
 	}
 };
 
-const noRecords = (source: string, {kind, others}: Input): Problem => {
-	const reasons: Readonly<Record<Input['kind'], string>> = {
+const createNoRecordsError = (source: string, {kind, others}: DecodeSource): AppError => {
+	const reasons: Readonly<Record<DecodeSource['kind'], string>> = {
 		empty: 'is empty',
-		objects: `contains no Helm record, only ${plural(others, 'other object')}`,
+		objects: `contains no Helm record, only ${formatSafeCount(others, 'other object')}`,
 		payload: 'contains no Helm record',
 		text: 'contains neither Kubernetes objects nor a release payload',
 		binary: 'is binary data without Helm records',
@@ -120,7 +120,7 @@ const noRecords = (source: string, {kind, others}: Input): Problem => {
 };
 
 /** Returns the input's only record as a history of one revision. */
-const selectRecord = ({records, stored}: Input): Result<History> => {
+const selectRecord = ({records, stored}: DecodeSource): Result<History> => {
 	const decoded = records[0]!;
 	const object = stored[0]?.object;
 	if (records.length > 1) {
@@ -131,34 +131,34 @@ const selectRecord = ({records, stored}: Input): Result<History> => {
 		return fail('record-fault', decoded.fault!.message, decoded.fault!.hint);
 	}
 
-	const release = {namespace: object.namespace, name: releaseNameOf(object), driver: object.driver, revision: null};
-	return ok(readHistory(release, [{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded}]));
+	const release = {namespace: object.namespace, name: getRecordReleaseName(object), driver: object.driver, revision: null};
+	return ok(buildHistory(release, [{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded}]));
 };
 
-const printRecordPart = async (history: History, part: Part, {session}: Input, {flags, format, options, output, signal}: Context): Promise<Result<null>> => {
-	const reveal = flags.yes('reveal');
-	const content = await partOfRevision(session, {history, revision: history.revisions[0]!, part, reveal, all: flags.yes('all')}, signal);
+const printRecordPart = async (history: History, part: ReleasePart, {session}: DecodeSource, {flags, format, options, output, signal}: CommandContext): Promise<Result<null>> => {
+	const reveal = flags.isSet('reveal');
+	const content = await readRevisionPart(session, {history, revision: history.revisions[0]!, part, reveal, all: flags.isSet('all')}, signal);
 	if (!content.ok) {
 		return content;
 	}
 
-	const journalled = reveal ? await journalReveal(session, content.value, options.environment) : ok(null);
-	if (journalled.ok) {
+	const journaled = reveal ? await recordRevealInJournal(session, content.value, options.environment) : ok(null);
+	if (journaled.ok) {
 		printPart(content.value, {format: format === 'table' ? 'text' : format, reveal, output});
 	}
 
-	return journalled;
+	return journaled;
 };
 
-const extract = async (history: History, directory: string, {session}: Input, {format, options, output}: Context): Promise<Result<null>> => {
+const extractRecord = async (history: History, directory: string, {session}: DecodeSource, {format, options, output}: CommandContext): Promise<Result<null>> => {
 	const revision = history.revisions[0]!;
 	const release = revision.record.decoded?.release ?? null;
 	if (release === null) {
-		return unreadable(history, revision);
+		return failUnreadableRevision(history, revision);
 	}
 
-	const journalled = await journalReveal(session, {release: {...history.release, revision: revision.revision}, part: 'record'}, options.environment);
-	const extraction = journalled.ok ? await extractRelease(release, directory) : journalled;
+	const journaled = await recordRevealInJournal(session, {release: {...history.release, revision: revision.revision}, part: 'record'}, options.environment);
+	const extraction = journaled.ok ? await extractReleaseToDirectory(release, directory) : journaled;
 	if (!extraction.ok) {
 		return extraction;
 	}
@@ -167,29 +167,29 @@ const extract = async (history: History, directory: string, {session}: Input, {f
 	if (format === 'json') {
 		output.json({directory: output.line(directory), written: written.map(name => output.line(name)), skipped: skipped.map(name => output.line(name))});
 	} else {
-		output.print(shown`Extracted ${plural(written.length, 'file')} to ${output.line(directory)}. Secrets in them are not redacted.`);
+		output.print(safeText`Extracted ${formatSafeCount(written.length, 'file')} to ${output.line(directory)}. Secrets in them are not redacted.`);
 	}
 
 	output.remark(written.includes('chart/Chart.yaml')
-		? shown`Helm does not store subcharts. If the chart has dependencies, restore them with \`helm dependency update\`.`
-		: shown`The input does not contain the chart.`);
+		? safeText`Helm does not store subcharts. If the chart has dependencies, restore them with \`helm dependency update\`.`
+		: safeText`The input does not contain the chart.`);
 	return skipped.length === 0 ? ok(null) : fail('record-fault', `Skipped chart files with unsafe or duplicate names: ${skipped.join(', ')}.`, 'Inspect them with `helm-triage decode SOURCE record --reveal`.');
 };
 
-const outputRecord = async ({part, directory}: Arguments, input: Input, context: Context): Promise<Result<null>> => {
+const outputRecord = async ({part, directory}: DecodeArguments, input: DecodeSource, context: CommandContext): Promise<Result<null>> => {
 	const history = selectRecord(input);
 	if (!history.ok) {
 		return history;
 	}
 
-	const result = await (part === null ? extract(history.value, directory!, input, context) : printRecordPart(history.value, part, input, context));
+	const result = await (part === null ? extractRecord(history.value, directory!, input, context) : printRecordPart(history.value, part, input, context));
 	const {fault} = input.records[0]!;
 	return result.ok && fault !== null ? fail('record-fault', fault.message, fault.hint) : result;
 };
 
-const runDecode = async (context: Context): Promise<Result<ExitCode>> => {
+const runDecode = async (context: CommandContext): Promise<Result<ExitCode>> => {
 	const {output, format} = context;
-	const parsed = parseArguments(context);
+	const parsed = parseDecodeArguments(context);
 	if (!parsed.ok) {
 		return parsed;
 	}
@@ -203,15 +203,15 @@ const runDecode = async (context: Context): Promise<Result<ExitCode>> => {
 	const {records, others, problems, session} = input.value;
 	const isSummary = part === null && directory === null;
 	if (isSummary && format === 'json') {
-		output.json(decodeJson(records, others, output));
+		output.json(serializeDecodedRecords(records, others, output));
 	} else if (isSummary && records.length > 0) {
-		output.print(await decodeText(records, output, session.redactor));
+		output.print(await formatDecodedRecords(records, output, session.redactor));
 	}
 
-	printNotes(input.value, output);
+	printDecodeNotes(input.value, output);
 	const [inputExitCode] = problems.map(problem => output.problem(problem));
 	if (records.length === 0) {
-		return ok(inputExitCode ?? output.problem(noRecords(source, input.value)));
+		return ok(inputExitCode ?? output.problem(createNoRecordsError(source, input.value)));
 	}
 
 	const result = isSummary ? ok(null) : await outputRecord(parsed.value, input.value, context);

@@ -1,16 +1,16 @@
-import {parseRevision, yes} from '../../core/command/flags.ts';
-import {anyDifference} from '../../core/diff/summary.ts';
-import {tellDiff} from '../../core/diff/tell.ts';
+import {parseRevision, defineBooleanFlag} from '../../core/command/flags.ts';
+import {hasDifferences} from '../../core/diff/summary.ts';
+import {formatRevisionDiff} from '../../core/diff/tell.ts';
 import type {RevisionDiff} from '../../core/diff/types.ts';
-import {fail, ok, type ExitCode, type Problem, type Result} from '../../core/problem/problem.ts';
+import {fail, ok, type ExitCode, type AppError, type Result} from '../../core/problem/problem.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
 import {compareRevisions, type CompareQuery} from '../../use-cases/compare-revisions.ts';
-import type {Command, Context} from '../command.ts';
-import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {diffJson} from './diff/json.ts';
-import {diffText} from './diff/text.ts';
+import type {Command, CommandContext} from '../command.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
+import {serializeRevisionDiff} from './diff/json.ts';
+import {formatDiffOutput} from './diff/text.ts';
 
-export const diff: Command = {
+export const diffCommand: Command = {
 	name: 'diff',
 	summary: 'Compare the values and manifests of two revisions',
 	usage: ['diff NAME', 'diff NAME REVISION', 'diff NAMESPACE/NAME REVISION REVISION'],
@@ -20,29 +20,29 @@ export const diff: Command = {
 		'Ignores comments, whitespace and key order. Secrets are replaced with fingerprints; equal values have equal fingerprints.',
 		'Exits 0 if nothing differs, 3 if anything does, and 8 if a record is corrupt.',
 	],
-	flags: [revisionFlag, yes('all', 'Include the chart\'s default values')],
+	flags: [revisionFlag, defineBooleanFlag('all', 'Include the chart\'s default values')],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const query = readLine(context);
-		return query.ok ? diffOf(query.value, context) : context.output.problem(query.problem);
+		const query = parseDiffArguments(context);
+		return query.ok ? runDiff(query.value, context) : context.output.problem(query.problem);
 	},
 };
 
 /** After this time, the diff falls back to a summary. The field comparison and the line diff are timed separately. */
-const limit = 2000;
+const diffTimeoutMs = 2000;
 
-const readLine = (context: Context): Result<CompareQuery> => {
-	const {words, flags} = context;
-	const release = releaseNamed(context, diff, {words: 3, revisions: true});
+const parseDiffArguments = (context: CommandContext): Result<CompareQuery> => {
+	const {positionals, flags} = context;
+	const release = resolveReleaseArgument(context, diffCommand, {maxPositionals: 3, revisions: true});
 	if (!release.ok) {
 		return release;
 	}
 
 	const {namespace, name, revision} = release.value;
 	const numbers: number[] = revision === null ? [] : [revision];
-	for (const word of words.slice(1)) {
-		const prefix = [`${name}@`, `${namespace}/${name}@`].find(candidate => word.startsWith(candidate)) ?? '';
-		const number = parseRevision(word.slice(prefix.length));
+	for (const argument of positionals.slice(1)) {
+		const prefix = [`${name}@`, `${namespace}/${name}@`].find(candidate => argument.startsWith(candidate)) ?? '';
+		const number = parseRevision(argument.slice(prefix.length));
 		if (!number.ok) {
 			return number;
 		}
@@ -54,11 +54,11 @@ const readLine = (context: Context): Result<CompareQuery> => {
 	return numbers.length > 2
 		? fail('usage', 'diff compares two revisions, but three were given.', 'Remove one of them.')
 		: ok({
-			namespace, name, before, after, all: flags.yes('all'), limit,
+			namespace, name, before, after, all: flags.isSet('all'), limit: diffTimeoutMs,
 		});
 };
 
-const diffOf = async (query: CompareQuery, {output, open, format, signal}: Context): Promise<ExitCode> => {
+const runDiff = async (query: CompareQuery, {output, open, format, signal}: CommandContext): Promise<ExitCode> => {
 	const session = await open();
 	if (!session.ok) {
 		return output.problem(session.problem);
@@ -69,7 +69,7 @@ const diffOf = async (query: CompareQuery, {output, open, format, signal}: Conte
 		return output.problem(result.problem);
 	}
 
-	const interrupted = await print(result.value, session.value.redactor, {output, format, signal});
+	const interrupted = await printDiff(result.value, session.value.redactor, {output, format, signal});
 	if (interrupted !== null) {
 		return output.problem(interrupted);
 	}
@@ -79,22 +79,22 @@ const diffOf = async (query: CompareQuery, {output, open, format, signal}: Conte
 		return output.problem(fail('record-fault', fault.message, fault.hint).problem);
 	}
 
-	return anyDifference(result.value) ? 3 : 0;
+	return hasDifferences(result.value) ? 3 : 0;
 };
 
 /** Returns an error instead of printing if the comparison was interrupted. */
-const print = async (value: RevisionDiff, redactor: Redactor, {output, format, signal}: Pick<Context, 'output' | 'format' | 'signal'>): Promise<Problem | null> => {
+const printDiff = async (value: RevisionDiff, redactor: Redactor, {output, format, signal}: Pick<CommandContext, 'output' | 'format' | 'signal'>): Promise<AppError | null> => {
 	if (format === 'json') {
-		output.json(diffJson(value, {output, redactor}));
+		output.json(serializeRevisionDiff(value, {output, redactor}));
 		return null;
 	}
 
-	const end = performance.now() + limit;
-	const told = tellDiff(value, {redactor, isLate: () => performance.now() >= end});
+	const deadline = performance.now() + diffTimeoutMs;
+	const lines = formatRevisionDiff(value, {redactor, isLate: () => performance.now() >= deadline});
 	if (signal.aborted) {
 		return fail('interrupted', 'Comparing the revisions was interrupted.').problem;
 	}
 
-	output.print(diffText(value, told, output));
+	output.print(formatDiffOutput(value, lines, output));
 	return null;
 };

@@ -1,14 +1,14 @@
-import {yes} from '../../core/command/flags.ts';
-import {isDrift} from '../../core/drift/is-drift.ts';
+import {defineBooleanFlag} from '../../core/command/flags.ts';
+import {hasDrifted} from '../../core/drift/is-drift.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
 import {inspectDrift} from '../../use-cases/inspect-drift.ts';
-import type {Command, Context} from '../command.ts';
-import type {NamedRelease} from '../parse/release-name.ts';
-import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {driftJson} from './drift/json.ts';
-import {driftText} from './drift/text.ts';
+import type {Command, CommandContext} from '../command.ts';
+import type {ReleaseArgument} from '../parse/release-name.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
+import {serializeDriftReport} from './drift/json.ts';
+import {formatDriftOutput} from './drift/text.ts';
 
-export const drift: Command = {
+export const driftCommand: Command = {
 	name: 'drift',
 	summary: 'Compare the stored manifest with live resources',
 	usage: ['drift NAME', 'drift NAMESPACE/NAME@REVISION'],
@@ -19,25 +19,25 @@ export const drift: Command = {
 	],
 	flags: [
 		revisionFlag,
-		yes('server', 'Compare using a server-side dry run; requires patch permission'),
-		yes('all', 'Include ignored differences and fields added by others'),
+		defineBooleanFlag('server', 'Compare using a server-side dry run; requires patch permission'),
+		defineBooleanFlag('all', 'Include ignored differences and fields added by others'),
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const {output} = context;
-		const release = releaseNamed(context, drift, {revisions: true});
-		return release.ok ? driftOf(release.value, context) : output.problem(release.problem);
+		const release = resolveReleaseArgument(context, driftCommand, {revisions: true});
+		return release.ok ? runDrift(release.value, context) : output.problem(release.problem);
 	},
 };
 
-const driftOf = async (release: NamedRelease, {output, open, format, flags, signal}: Context): Promise<ExitCode> => {
+const runDrift = async (release: ReleaseArgument, {output, open, format, flags, signal}: CommandContext): Promise<ExitCode> => {
 	const session = await open();
 
 	if (!session.ok) {
 		return output.problem(session.problem);
 	}
 
-	const result = await output.drain(inspectDrift(session.value, {...release, server: flags.yes('server')}, signal));
+	const result = await output.drain(inspectDrift(session.value, {...release, server: flags.isSet('server')}, signal));
 
 	if (!result.ok) {
 		return output.problem(result.problem);
@@ -46,10 +46,10 @@ const driftOf = async (release: NamedRelease, {output, open, format, flags, sign
 	const {redactor} = session.value;
 
 	if (format === 'json') {
-		output.json(driftJson(result.value, {output, redactor}));
+		output.json(serializeDriftReport(result.value, {output, redactor}));
 	} else {
-		output.print(driftText(result.value, {output, redactor, all: flags.yes('all')}));
+		output.print(formatDriftOutput(result.value, {output, redactor, all: flags.isSet('all')}));
 	}
 
-	return result.value.objects.some(object => isDrift(object)) ? 3 : 0;
+	return result.value.objects.some(object => hasDrifted(object)) ? 3 : 0;
 };

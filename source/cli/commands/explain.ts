@@ -1,12 +1,12 @@
 import type {ExitCode} from '../../core/problem/problem.ts';
-import {shown} from '../../core/text/shown.ts';
+import {safeText} from '../../core/text/shown.ts';
 import {explainLogFile} from '../../use-cases/explain-log.ts';
-import type {Command, Context} from '../command.ts';
-import {expectWords} from '../parse/words.ts';
-import {explainJson} from './explain/json.ts';
-import {explainText} from './explain/text.ts';
+import type {Command, CommandContext} from '../command.ts';
+import {checkArgumentCount} from '../parse/words.ts';
+import {serializeLogFindings} from './explain/json.ts';
+import {formatLogFindings} from './explain/text.ts';
 
-export const explain: Command = {
+export const explainCommand: Command = {
 	name: 'explain',
 	summary: 'Explain the Helm errors in a log',
 	usage: ['explain FILE', 'explain -'],
@@ -18,28 +18,28 @@ export const explain: Command = {
 	flags: [],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const named = expectWords(context.words, 1, 1, explain);
-		return named.ok ? explainOne(named.value[0]!, context) : context.output.problem(named.problem);
+		const positionals = checkArgumentCount(context.positionals, 1, 1, explainCommand);
+		return positionals.ok ? runExplain(positionals.value[0]!, context) : context.output.problem(positionals.problem);
 	},
 };
 
-const explainOne = async (path: string, {output, openLocal, format, signal}: Context): Promise<ExitCode> => {
+const runExplain = async (path: string, {output, openLocal, format, signal}: CommandContext): Promise<ExitCode> => {
 	const result = await output.drain(explainLogFile(await openLocal(), {path}, signal));
 
 	if (!result.ok) {
 		return output.problem(result.problem);
 	}
 
-	const {findings, isWhole} = result.value;
+	const {findings, isWhole: isComplete} = result.value;
 
 	if (format === 'json') {
-		output.json(explainJson(findings, output));
+		output.json(serializeLogFindings(findings, output));
 	} else {
-		output.print(explainText(result.value, output));
+		output.print(formatLogFindings(result.value, output));
 	}
 
-	if (!isWhole) {
-		output.remark(shown`The log contains too many distinct errors, so the rest of it was not analyzed.`);
+	if (!isComplete) {
+		output.remark(safeText`The log contains too many distinct errors, so the rest of it was not analyzed.`);
 	}
 
 	return findings.length === 0 ? 0 : 3;

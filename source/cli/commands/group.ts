@@ -1,30 +1,30 @@
 import {listGroupActions} from '../../actions/registry.ts';
-import {valued, yes, type Flag} from '../../core/command/flags.ts';
-import {leftIn} from '../../core/group/group-plan.ts';
+import {defineValueFlag, defineBooleanFlag, type Flag} from '../../core/command/flags.ts';
+import {getRemainingMembers} from '../../core/group/group-plan.ts';
 import type {GroupPlan} from '../../core/group/types.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
-import {words} from '../../core/text/shown.ts';
+import {safeLiteral} from '../../core/text/shown.ts';
 import type {Session} from '../../ports/session.ts';
 import {executeGroup} from '../../use-cases/execute-group.ts';
-import {rehearseGroup} from '../../use-cases/rehearse-group.ts';
-import type {Command, Context} from '../command.ts';
-import {askForGroup, whyNotGroup} from './group/confirm.ts';
-import {followGroup} from './group/follow.ts';
-import {groupJson, groupOutcomeJson} from './group/json.ts';
-import {groupText, outcomeText} from './group/text.ts';
-import {readGroup, type AskedGroup} from './group/words.ts';
+import {planGroup} from '../../use-cases/rehearse-group.ts';
+import type {Command, CommandContext} from '../command.ts';
+import {promptForGroupConfirmation, findGroupPlanError} from './group/confirm.ts';
+import {runGroupWithProgress} from './group/follow.ts';
+import {serializeGroupPlan, serializeGroupOutcome} from './group/json.ts';
+import {formatGroupPlan, formatGroupOutcome} from './group/text.ts';
+import {parseGroupArguments, type GroupArguments} from './group/words.ts';
 import {planFlags} from './plan/flags.ts';
-import {offerAs, printAs, type Offering} from './plan/offer.ts';
-import {openToAct} from './plan/open-to-act.ts';
+import {previewAndConfirmPlan, printPlanJson, type PlanPresenter} from './plan/offer.ts';
+import {withActionSession} from './plan/open-to-act.ts';
 
 /** These extend or override the flags of a single-release action. */
-const ownFlags: readonly Flag[] = [
-	yes('with-dependents', 'Include dependent releases, according to dependencies in the config file'),
-	valued('confirm PHRASE', 'text', 'Confirm with the phrase from the plan, such as \'3 releases in shop\'; requires --digest'),
-	valued('acknowledge NAME:CODE', 'list', 'Override one blocker for one release (repeatable)'),
+const groupFlags: readonly Flag[] = [
+	defineBooleanFlag('with-dependents', 'Include dependent releases, according to dependencies in the config file'),
+	defineValueFlag('confirm PHRASE', 'text', 'Confirm with the phrase from the plan, such as \'3 releases in shop\'; requires --digest'),
+	defineValueFlag('acknowledge NAME:CODE', 'list', 'Override one blocker for one release (repeatable)'),
 ];
 
-export const groupCommand = (): Command => ({
+export const createGroupCommand = (): Command => ({
 	name: 'group',
 	summary: 'Roll back or uninstall releases in dependency order',
 	usage: listGroupActions().map(({name, target}) => `group ${name} NAME${target === 'revision' ? '[@REVISION]' : ''}…`),
@@ -36,37 +36,37 @@ export const groupCommand = (): Command => ({
 		'In a script, get the digest and confirmation phrase with `--dry-run -o json`, then pass `--confirm \'3 releases in shop\' --digest DIGEST`. Without a terminal, an interrupt stops the group after the current release.',
 	],
 	flags: [
-		...ownFlags,
-		...planFlags.filter(({name}) => ownFlags.every(own => own.name !== name)),
+		...groupFlags,
+		...planFlags.filter(({name}) => groupFlags.every(groupFlag => groupFlag.name !== name)),
 		...listGroupActions().flatMap(({group}) => group.flags).filter(({name}, index, all) => all.findIndex(flag => flag.name === name) === index),
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const asked = readGroup(context);
-		return asked.ok ? act(asked.value, context) : context.output.problem(asked.problem);
+		const parsed = parseGroupArguments(context);
+		return parsed.ok ? planAndRunGroup(parsed.value, context) : context.output.problem(parsed.problem);
 	},
 });
 
-const ofGroup: Offering<GroupPlan> = {text: groupText, json: groupJson, isEmpty: plan => leftIn(plan).length === 0, whyNot: whyNotGroup, ask: askForGroup};
+const groupPresenter: PlanPresenter<GroupPlan> = {text: formatGroupPlan, json: serializeGroupPlan, isEmpty: plan => getRemainingMembers(plan).length === 0, whyNot: findGroupPlanError, ask: promptForGroupConfirmation};
 
-const act = async ({confirmation, dryRun, acknowledge, ...input}: AskedGroup, context: Context): Promise<ExitCode> => openToAct(context, {dryRun, confirmation}, 'PHRASE', async session => {
-	const accepted = acknowledge.map(({namespace, name, code}) => ({release: `${namespace ?? session.place.namespace}/${name}`, code}));
-	const plan = await offerAs(ofGroup, context, session, {confirmation, dryRun, rehearsal: rehearseGroup(session, {...input, acknowledge: accepted}, context.signal)});
-	return typeof plan === 'number' ? plan : run(context, session, plan);
+const planAndRunGroup = async ({confirmation, dryRun, acknowledge, ...input}: GroupArguments, context: CommandContext): Promise<ExitCode> => withActionSession(context, {dryRun, confirmation}, 'PHRASE', async session => {
+	const acknowledgments = acknowledge.map(({namespace, name, code}) => ({release: `${namespace ?? session.location.namespace}/${name}`, code}));
+	const plan = await previewAndConfirmPlan(groupPresenter, context, session, {confirmation, dryRun, planning: planGroup(session, {...input, acknowledge: acknowledgments}, context.signal)});
+	return typeof plan === 'number' ? plan : runGroupPlan(context, session, plan);
 });
 
-const run = async (context: Context, session: Session, plan: GroupPlan): Promise<ExitCode> => {
+const runGroupPlan = async (context: CommandContext, session: Session, plan: GroupPlan): Promise<ExitCode> => {
 	const {output, format} = context;
-	const {result, last} = await followGroup(context, stop => executeGroup(session, {plan}, stop));
+	const {result, last} = await runGroupWithProgress(context, stopSignal => executeGroup(session, {plan}, stopSignal));
 	const outcome = result.ok ? result.value : last;
-	printAs(ofGroup, {plan, outcome: outcome === null ? null : groupOutcomeJson(outcome, output)}, session, context);
+	printPlanJson(groupPresenter, {plan, outcome: outcome === null ? null : serializeGroupOutcome(outcome, output)}, session, context);
 	if (!result.ok) {
 		return output.problem(result.problem);
 	}
 
 	if (format !== 'json') {
-		output.print(words('\n'));
-		output.print(outcomeText(result.value, output));
+		output.print(safeLiteral('\n'));
+		output.print(formatGroupOutcome(result.value, output));
 	}
 
 	return 0;

@@ -1,23 +1,23 @@
-import {valued} from '../../core/command/flags.ts';
+import {defineValueFlag} from '../../core/command/flags.ts';
 import type {JournalEntry} from '../../core/journal/journal-text.ts';
-import {judgeLock} from '../../core/ledger/judge-lock.ts';
+import {evaluateLock} from '../../core/ledger/judge-lock.ts';
 import type {History, Lock} from '../../core/ledger/types.ts';
-import {lockTimeout} from '../../core/policy/lock-timeout.ts';
-import {policiesFor} from '../../core/policy/policy-for.ts';
+import {getLockPolicyTimeout} from '../../core/policy/lock-timeout.ts';
+import {resolveAllPolicies} from '../../core/policy/policy-for.ts';
 import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import {ownersOf} from '../../core/runbook/owners.ts';
-import {words} from '../../core/text/shown.ts';
+import {findExternalOwners} from '../../core/runbook/owners.ts';
+import {safeLiteral} from '../../core/text/shown.ts';
 import {loadHistory} from '../../use-cases/load-history.ts';
-import {readOwnEntries} from '../../use-cases/read-own-entries.ts';
-import type {Command, Context} from '../command.ts';
-import type {NamedRelease} from '../parse/release-name.ts';
-import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {journalJson, journalText, paragraphs} from './history/journal.ts';
-import {historyJson} from './history/json.ts';
-import {historyText} from './history/text.ts';
+import {readReleaseJournal} from '../../use-cases/read-own-entries.ts';
+import type {Command, CommandContext} from '../command.ts';
+import type {ReleaseArgument} from '../parse/release-name.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
+import {serializeJournalEntries, formatJournalTable, joinParagraphs} from './history/journal.ts';
+import {serializeHistory} from './history/json.ts';
+import {formatHistoryOutput} from './history/text.ts';
 
 /** Exits 0 whenever the history can be read, even if the release is unhealthy. */
-export const history: Command = {
+export const historyCommand: Command = {
 	name: 'history',
 	summary: 'Show the revisions, lock and inconsistencies of a release',
 	usage: ['history NAME', 'history NAMESPACE/NAME@REVISION'],
@@ -26,16 +26,16 @@ export const history: Command = {
 		'Lists the newest revision first, or starts at REVISION. Times come from the API server; · marks an unknown value. The lock and inconsistencies always cover the whole history.',
 		'Actions that helm-triage ran from this machine follow the table (in JSON: `journal`, oldest first).',
 	],
-	flags: [valued('max N', 'text', 'Maximum number of revisions to list (default 0, no limit)'), revisionFlag],
+	flags: [defineValueFlag('max N', 'text', 'Maximum number of revisions to list (default 0, no limit)'), revisionFlag],
 	outputs: ['table', 'json'],
 	async run(context) {
 		const {output} = context;
-		const release = releaseNamed(context, history, {revisions: true});
-		return release.ok ? historyOf(release.value, context) : output.problem(release.problem);
+		const release = resolveReleaseArgument(context, historyCommand, {revisions: true});
+		return release.ok ? runHistory(release.value, context) : output.problem(release.problem);
 	},
 };
 
-const historyOf = async ({namespace, name, revision}: NamedRelease, {output, open, flags, format, signal}: Context): Promise<ExitCode> => {
+const runHistory = async ({namespace, name, revision}: ReleaseArgument, {output, open, flags, format, signal}: CommandContext): Promise<ExitCode> => {
 	const max = flags.text('max') ?? '0';
 	if (!/^\d+$/v.test(max)) {
 		return output.problem(fail('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.').problem);
@@ -47,48 +47,48 @@ const historyOf = async ({namespace, name, revision}: NamedRelease, {output, ope
 		return output.problem(session.problem);
 	}
 
-	const {clock, staleAfter, clientDead, config, place} = session.value;
+	const {clock, staleAfter, clientDead, config, location: place} = session.value;
 	const result = await output.drain(loadHistory(session.value, {namespace, name}, signal));
 
 	if (!result.ok) {
 		return output.problem(result.problem);
 	}
 
-	const {history: read, serverTime, serverTimeIsFloor} = result.value;
-	const start = revision === null ? 0 : read.revisions.findIndex(entry => entry.revision === revision);
+	const {history: releaseHistory, serverTime, serverTimeIsFloor} = result.value;
+	const start = revision === null ? 0 : releaseHistory.revisions.findIndex(entry => entry.revision === revision);
 	if (revision !== null && start === -1) {
 		return output.problem(fail('not-found', `Release ${name} has no revision ${revision}.`, 'Omit the revision to list all of them.').problem);
 	}
 
-	const revisions = read.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
-	const lock: Lock | null = judgeLock(read, {
+	const revisions = releaseHistory.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
+	const lock: Lock | null = evaluateLock(releaseHistory, {
 		now: serverTime,
 		nowIsFloor: serverTimeIsFloor,
 		staleAfter,
 		clientDead,
-		policyTimeout: lockTimeout(policiesFor({
-			context: place.context, namespace: read.release.namespace ?? place.namespace, name: read.release.name, isOwned: ownersOf(read).length > 0,
-		}, config.policies), read),
+		policyTimeout: getLockPolicyTimeout(resolveAllPolicies({
+			context: place.context, namespace: releaseHistory.release.namespace ?? place.namespace, name: releaseHistory.release.name, isOwned: findExternalOwners(releaseHistory).length > 0,
+		}, config.policies), releaseHistory),
 	});
-	const entries = await readOwnEntries(session.value, read.release);
+	const entries = await readReleaseJournal(session.value, releaseHistory.release);
 	if (!entries.ok) {
 		output.remark(output.text(entries.problem.message));
 	}
 
-	await print({read: {...read, revisions}, lock, entries: entries.ok ? entries.value : []}, {today: serverTimeIsFloor ? clock.now() : serverTime ?? clock.now(), format, output});
+	await printHistory({read: {...releaseHistory, revisions}, lock, entries: entries.ok ? entries.value : []}, {localNow: serverTimeIsFloor ? clock.now() : serverTime ?? clock.now(), format, output});
 	return 0;
 };
 
-type Told = {readonly read: History; readonly lock: Lock | null; readonly entries: readonly JournalEntry[]};
+type HistoryOutput = {readonly read: History; readonly lock: Lock | null; readonly entries: readonly JournalEntry[]};
 
-const print = async ({read, lock, entries}: Told, {today, format, output}: {readonly today: number; readonly format: string; readonly output: Context['output']}): Promise<void> => {
+const printHistory = async ({read: releaseHistory, lock, entries}: HistoryOutput, {localNow: nowMs, format, output}: {readonly localNow: number; readonly format: string; readonly output: CommandContext['output']}): Promise<void> => {
 	if (format === 'json') {
-		output.json({...historyJson(read, lock, output), journal: journalJson(entries, output)});
+		output.json({...serializeHistory(releaseHistory, lock, output), journal: serializeJournalEntries(entries, output)});
 	} else {
-		output.print(paragraphs([await historyText(read, lock, {today, output}), ...await journalText(entries, output)]));
+		output.print(joinParagraphs([await formatHistoryOutput(releaseHistory, lock, {localNow: nowMs, output}), ...await formatJournalTable(entries, output)]));
 	}
 
-	if (!read.complete) {
-		output.remark(words('Some release records could not be read. Their details come from labels only.'));
+	if (!releaseHistory.complete) {
+		output.remark(safeLiteral('Some release records could not be read. Their details come from labels only.'));
 	}
 };

@@ -1,18 +1,18 @@
-import {yes} from '../../core/command/flags.ts';
+import {defineBooleanFlag} from '../../core/command/flags.ts';
 import type {ExitCode} from '../../core/problem/problem.ts';
-import {joinShown, shown, words} from '../../core/text/shown.ts';
-import type {LedgerListing} from '../../ports/ledger-store.ts';
+import {joinSafeText, safeText, safeLiteral} from '../../core/text/shown.ts';
+import type {ReleaseRecordListing} from '../../ports/ledger-store.ts';
 import {listReleases} from '../../use-cases/list-releases.ts';
-import type {Command, Context} from '../command.ts';
+import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {expectWords} from '../parse/words.ts';
-import {listJson} from './list/json.ts';
-import {listTable} from './list/table.ts';
+import {checkArgumentCount} from '../parse/words.ts';
+import {serializeReleaseList} from './list/json.ts';
+import {formatReleaseTable} from './list/table.ts';
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
 
 /** Exits 0 whenever the releases can be listed, even if some are unhealthy. */
-export const list: Command = {
+export const listCommand: Command = {
 	name: 'list',
 	summary: 'List releases, most urgent first (alias: ls)',
 	usage: ['list'],
@@ -22,27 +22,27 @@ export const list: Command = {
 		'The status comes from the labels of the release records. --check and -o wide also decode the latest record of each release.',
 	],
 	flags: [
-		yes('check', 'Verify the latest record of each release against its labels'),
-		yes('all', 'Show releases of every status (the default)', 'a'),
-		...statusFilters.map(status => yes(status, `Show ${status} releases`)),
-		yes('short', 'Print release names only', 'q'),
+		defineBooleanFlag('check', 'Verify the latest record of each release against its labels'),
+		defineBooleanFlag('all', 'Show releases of every status (the default)', 'a'),
+		...statusFilters.map(status => defineBooleanFlag(status, `Show ${status} releases`)),
+		defineBooleanFlag('short', 'Print release names only', 'q'),
 	],
 	outputs: ['table', 'json', 'wide'],
 	async run(context) {
-		const named = expectWords(context.words, 0, 0, list);
-		return named.ok ? listAll(context) : context.output.problem(named.problem);
+		const positionals = checkArgumentCount(context.positionals, 0, 0, listCommand);
+		return positionals.ok ? runList(context) : context.output.problem(positionals.problem);
 	},
 };
 
-const listAll = async ({output, open, format, flags, signal}: Context): Promise<ExitCode> => {
+const runList = async ({output, open, format, flags, signal}: CommandContext): Promise<ExitCode> => {
 	const session = await open();
 
 	if (!session.ok) {
 		return output.problem(session.problem);
 	}
 
-	const {place, clock} = session.value;
-	const scope = {namespace: place.allNamespaces ? null : place.namespace, check: flags.yes('check') || format === 'wide'};
+	const {location: place, clock} = session.value;
+	const scope = {namespace: place.allNamespaces ? null : place.namespace, check: flags.isSet('check') || format === 'wide'};
 	const result = await output.drain(listReleases(session.value, scope, signal));
 
 	if (!result.ok) {
@@ -50,18 +50,18 @@ const listAll = async ({output, open, format, flags, signal}: Context): Promise<
 	}
 
 	const {rows: allRows, listing} = result.value;
-	const statuses = flags.yes('all') ? [] : statusFilters.filter(status => flags.yes(status));
+	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
 	const rows = allRows.filter(({status}) => statuses.length === 0 || statuses.includes(status?.replace(/^pending-.*/v, 'pending') ?? ''));
-	const names = flags.yes('short') ? rows.map(({name}) => output.name(name)) : null;
+	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;
 
 	if (format === 'json') {
-		output.json(names ?? listJson(rows, output));
+		output.json(names ?? serializeReleaseList(rows, output));
 	} else if (names) {
-		output.print(joinShown(names, words('\n')));
+		output.print(joinSafeText(names, safeLiteral('\n')));
 	} else {
-		const {serverTime: time, serverTimeIsFloor: isFloor} = listing;
-		output.print(await listTable(rows, {
-			isWide: format === 'wide', now: {time, isFloor}, today: isFloor ? clock.now() : time ?? clock.now(), output,
+		const {serverTime: time, serverTimeIsFloor: isLowerBound} = listing;
+		output.print(await formatReleaseTable(rows, {
+			isWide: format === 'wide', now: {time, isFloor: isLowerBound}, localNow: isLowerBound ? clock.now() : time ?? clock.now(), output,
 		}));
 	}
 
@@ -69,14 +69,14 @@ const listAll = async ({output, open, format, flags, signal}: Context): Promise<
 		output.remark(output.line(`No ${statuses.join(' or ')} releases found.`));
 	}
 
-	remarks(listing, allRows.length, scope.namespace, output);
+	printListWarnings(listing, allRows.length, scope.namespace, output);
 	return 0;
 };
 
 /** Reports what could not be read, so that a partial list is not mistaken for a complete one. */
-const remarks = ({narrowedTo, unread}: LedgerListing, count: number, namespace: string | null, output: Output): void => {
+const printListWarnings = ({narrowedTo, readErrors: unread}: ReleaseRecordListing, count: number, namespace: string | null, output: Output): void => {
 	if (narrowedTo !== null) {
-		output.remark(shown`No permission to list release records in all namespaces; showing only namespace ${output.name(narrowedTo)}.`);
+		output.remark(safeText`No permission to list release records in all namespaces; showing only namespace ${output.name(narrowedTo)}.`);
 	}
 
 	for (const problem of unread) {
@@ -84,6 +84,6 @@ const remarks = ({narrowedTo, unread}: LedgerListing, count: number, namespace: 
 	}
 
 	if (count === 0) {
-		output.remark(namespace === null ? shown`No releases found.` : shown`No releases found in namespace ${output.name(namespace)}.`);
+		output.remark(namespace === null ? safeText`No releases found.` : safeText`No releases found in namespace ${output.name(namespace)}.`);
 	}
 };

@@ -1,13 +1,13 @@
 import type {ExitCode} from '../../core/problem/problem.ts';
-import {reportRelease} from '../../use-cases/report/report-release.ts';
-import type {Command, Context} from '../command.ts';
-import type {NamedRelease} from '../parse/release-name.ts';
-import {releaseNamed} from '../parse/release-named.ts';
-import {reportJson} from './report/json.ts';
-import {reportMarkdown} from './report/markdown.ts';
+import {createReleaseReport} from '../../use-cases/report/report-release.ts';
+import type {Command, CommandContext} from '../command.ts';
+import type {ReleaseArgument} from '../parse/release-name.ts';
+import {resolveReleaseArgument} from '../parse/release-named.ts';
+import {serializeReport} from './report/json.ts';
+import {formatReportMarkdown} from './report/markdown.ts';
 
 /** Exits 0 whenever the release can be read, even if it is unhealthy. */
-export const report: Command = {
+export const reportCommand: Command = {
 	name: 'report',
 	summary: 'Write an incident report for a release',
 	examples: ['report payments/api > incident.md'],
@@ -20,26 +20,26 @@ export const report: Command = {
 	outputs: ['text', 'json'],
 	async run(context) {
 		const {output} = context;
-		const release = releaseNamed(context, report, {revisions: 'ignore'});
-		return release.ok ? reportOne(release.value, context) : output.problem(release.problem);
+		const release = resolveReleaseArgument(context, reportCommand, {revisions: 'ignore'});
+		return release.ok ? runReport(release.value, context) : output.problem(release.problem);
 	},
 };
 
-const reportOne = async ({namespace, name}: NamedRelease, {output, open, format, signal}: Context): Promise<ExitCode> => {
+const runReport = async ({namespace, name}: ReleaseArgument, {output, open, format, signal}: CommandContext): Promise<ExitCode> => {
 	const session = await open();
 	if (!session.ok) {
 		return output.problem(session.problem);
 	}
 
-	const result = await output.drain(reportRelease(session.value, {namespace, name}, signal));
+	const result = await output.drain(createReleaseReport(session.value, {namespace, name}, signal));
 	if (!result.ok) {
 		return output.problem(result.problem);
 	}
 
 	if (format === 'json') {
-		output.json(reportJson(result.value, output));
+		output.json(serializeReport(result.value, output));
 	} else {
-		output.print(reportMarkdown(result.value, output));
+		output.print(formatReportMarkdown(result.value, output));
 	}
 
 	return 0;

@@ -1,18 +1,18 @@
 import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import {rowMarkdown, rowsMarkdown} from '../../core/runbook/markdown.ts';
-import {rows} from '../../core/runbook/rows.ts';
-import {noteInWords, type TeamNote, type TeamNotes} from '../../core/runbook/team-note.ts';
-import type {Row} from '../../core/runbook/types.ts';
-import {joinShown, shown, words, type Shown} from '../../core/text/shown.ts';
-import {suggest} from '../../core/text/suggest.ts';
-import {wrap} from '../../core/text/wrap.ts';
-import type {Command, Context} from '../command.ts';
+import {formatRuleMarkdown, formatRuleIndexMarkdown} from '../../core/runbook/markdown.ts';
+import {runbookRules} from '../../core/runbook/rows.ts';
+import {summarizeTeamNote, type TeamNote, type TeamNotes} from '../../core/runbook/team-note.ts';
+import type {Rule} from '../../core/runbook/types.ts';
+import {joinSafeText, safeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
+import {suggestClosestMatch} from '../../core/text/suggest.ts';
+import {wrapText} from '../../core/text/wrap.ts';
+import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {cell, table} from '../output/table.ts';
-import {teamJson, teamText} from '../output/team-note.ts';
-import {expectWords} from '../parse/words.ts';
+import {createTableCell, formatTerminalTable} from '../output/table.ts';
+import {serializeTeamNote, formatTeamNote} from '../output/team-note.ts';
+import {checkArgumentCount} from '../parse/words.ts';
 
-export const runbook: Command = {
+export const runbookCommand: Command = {
 	name: 'runbook',
 	summary: 'List known problems, or read the runbook page for one',
 	usage: ['runbook', 'runbook RULE'],
@@ -21,10 +21,10 @@ export const runbook: Command = {
 	flags: [],
 	outputs: ['text', 'json', 'markdown'],
 	async run(context) {
-		const named = expectWords(context.words, 0, 1, runbook);
+		const positionals = checkArgumentCount(context.positionals, 0, 1, runbookCommand);
 
-		if (!named.ok) {
-			return context.output.problem(named.problem);
+		if (!positionals.ok) {
+			return context.output.problem(positionals.problem);
 		}
 
 		const config = await context.openConfig();
@@ -33,82 +33,82 @@ export const runbook: Command = {
 			return context.output.problem(config.problem);
 		}
 
-		const [id] = named.value;
+		const [id] = positionals.value;
 		const {runbook: notes} = config.value;
-		return id === undefined ? printRows(context, notes) : printRow(id, context, notes);
+		return id === undefined ? printRuleList(context, notes) : printRule(id, context, notes);
 	},
 };
 
-const printRows = async ({output, format}: Context, notes: TeamNotes): Promise<ExitCode> => {
+const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes): Promise<ExitCode> => {
 	if (format === 'json') {
-		output.json({rows: rows.map(({id, severity, title}) => ({row: output.name(id), severity: words(severity), title: output.text(title), team: teamJson(notes.get(id) ?? null, output)}))});
+		output.json({rows: runbookRules.map(({id, severity, title}) => ({row: output.name(id), severity: safeLiteral(severity), title: output.text(title), team: serializeTeamNote(notes.get(id) ?? null, output)}))});
 		return 0;
 	}
 
 	if (format === 'markdown') {
-		output.print(output.text(rowsMarkdown(rows, notes)));
+		output.print(output.text(formatRuleIndexMarkdown(runbookRules, notes)));
 		return 0;
 	}
 
-	const head = [
-		{title: words('RULE'), align: 'left', least: null},
-		{title: words('SEVERITY'), align: 'left', least: null},
-		{title: words('TITLE'), align: 'left', least: 20},
-		...notes.size === 0 ? [] : [{title: words('TEAM NOTES'), align: 'left', least: null}] as const,
+	const header = [
+		{title: safeLiteral('RULE'), align: 'left', least: null},
+		{title: safeLiteral('SEVERITY'), align: 'left', least: null},
+		{title: safeLiteral('TITLE'), align: 'left', least: 20},
+		...notes.size === 0 ? [] : [{title: safeLiteral('TEAM NOTES'), align: 'left', least: null}] as const,
 	] as const;
-	output.print(await table(head, rows.map(({id, severity, title}) => [
-		cell(output.name(id), 'strong'),
-		cell(words(severity), tones[severity]),
-		cell(output.line(title)),
-		...notes.size === 0 ? [] : [cell(output.line(inWords(notes.get(id))))],
+	output.print(await formatTerminalTable(header, runbookRules.map(({id, severity, title}) => [
+		createTableCell(output.name(id), 'strong'),
+		createTableCell(safeLiteral(severity), severityTones[severity]),
+		createTableCell(output.line(title)),
+		...notes.size === 0 ? [] : [createTableCell(output.line(formatTeamNoteCell(notes.get(id))))],
 	]), output));
 	return 0;
 };
 
-const inWords = (note: TeamNote | undefined): string => note === undefined ? '' : noteInWords(note);
+const formatTeamNoteCell = (note: TeamNote | undefined): string => note === undefined ? '' : summarizeTeamNote(note);
 
-const tones = {critical: 'bad', warning: 'attention', info: 'plain'} as const;
+const severityTones = {critical: 'bad', warning: 'attention', info: 'plain'} as const;
 
-const printRow = (id: string, {output, format}: Context, notes: TeamNotes): ExitCode => {
-	const row = rows.find(candidate => candidate.id === id);
+const printRule = (id: string, {output, format}: CommandContext, notes: TeamNotes): ExitCode => {
+	const rule = runbookRules.find(candidate => candidate.id === id);
 
-	if (row === undefined) {
-		const meant = suggest(id, rows.map(candidate => candidate.id));
-		return output.problem(fail('not-found', `The runbook has no rule "${id}".`, meant === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${meant}?`).problem);
+	if (rule === undefined) {
+		const suggestion = suggestClosestMatch(id, runbookRules.map(candidate => candidate.id));
+		return output.problem(fail('not-found', `The runbook has no rule "${id}".`, suggestion === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${suggestion}?`).problem);
 	}
 
 	const note = notes.get(id) ?? null;
 
 	if (format === 'json') {
 		output.json({
-			row: output.name(row.id),
-			severity: words(row.severity),
-			title: output.text(row.title),
-			meaning: output.text(row.words.meaning),
-			impact: output.text(row.words.impact),
-			evidence: output.text(row.words.evidence),
-			safe: output.text(row.words.safe),
-			dangerous: output.text(row.words.dangerous),
-			sources: row.words.sources.map(output.text),
-			team: teamJson(note, output),
+			row: output.name(rule.id),
+			severity: safeLiteral(rule.severity),
+			title: output.text(rule.title),
+			meaning: output.text(rule.page.meaning),
+			impact: output.text(rule.page.impact),
+			evidence: output.text(rule.page.evidence),
+			safe: output.text(rule.page.safe),
+			dangerous: output.text(rule.page.dangerous),
+			sources: rule.page.sources.map(output.text),
+			team: serializeTeamNote(note, output),
 		});
 	} else {
-		output.print(format === 'markdown' ? output.text(rowMarkdown(row, note)) : page(row, note, output));
+		output.print(format === 'markdown' ? output.text(formatRuleMarkdown(rule, note)) : formatRunbookPage(rule, note, output));
 	}
 
 	return 0;
 };
 
-const page = ({id, title, severity, words: said}: Row, note: TeamNote | null, output: Output): Shown => {
-	const section = (head: Shown, text: string): Shown => joinShown([head, ...wrap(output.text(text), (output.columns ?? 80) - 2).map(line => shown`  ${line}`)], words('\n'));
-	return joinShown([
-		shown`${output.name(id)} (${words(severity)}): ${output.text(title)}`,
-		...note === null ? [] : [teamText(note, output, output.columns ?? 80)],
-		section(words('Meaning'), said.meaning),
-		section(words('Impact'), said.impact),
-		section(words('Diagnosis'), said.evidence),
-		section(words('Mitigation'), said.safe),
-		section(words('Avoid'), said.dangerous),
-		section(words('Sources'), said.sources.join('\n')),
-	], words('\n\n'));
+const formatRunbookPage = ({id, title, severity, page: content}: Rule, note: TeamNote | null, output: Output): SafeText => {
+	const formatSection = (header: SafeText, text: string): SafeText => joinSafeText([header, ...wrapText(output.text(text), (output.columns ?? 80) - 2).map(line => safeText`  ${line}`)], safeLiteral('\n'));
+	return joinSafeText([
+		safeText`${output.name(id)} (${safeLiteral(severity)}): ${output.text(title)}`,
+		...note === null ? [] : [formatTeamNote(note, output, output.columns ?? 80)],
+		formatSection(safeLiteral('Meaning'), content.meaning),
+		formatSection(safeLiteral('Impact'), content.impact),
+		formatSection(safeLiteral('Diagnosis'), content.evidence),
+		formatSection(safeLiteral('Mitigation'), content.safe),
+		formatSection(safeLiteral('Avoid'), content.dangerous),
+		formatSection(safeLiteral('Sources'), content.sources.join('\n')),
+	], safeLiteral('\n\n'));
 };

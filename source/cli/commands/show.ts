@@ -1,18 +1,18 @@
-import {valued, yes} from '../../core/command/flags.ts';
+import {defineValueFlag, defineBooleanFlag} from '../../core/command/flags.ts';
 import {fail, ok, type ExitCode, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import {parts, showPart, type Part} from '../../use-cases/show-part.ts';
-import type {Command, Context} from '../command.ts';
-import type {NamedRelease} from '../parse/release-name.ts';
-import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {expectWords} from '../parse/words.ts';
-import {journalReveal} from './show/journal-reveal.ts';
-import {parsePart} from './show/parse-part.ts';
-import {printPart} from './show/print-part.ts';
-import {recover} from './show/recover.ts';
+import {releaseParts, readReleasePart, type ReleasePart} from '../../use-cases/show-part.ts';
+import type {Command, CommandContext} from '../command.ts';
+import type {ReleaseArgument} from '../parse/release-name.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
+import {checkArgumentCount} from '../parse/words.ts';
+import {recordRevealInJournal} from './show/journal-reveal.ts';
+import {parseRecordPart} from './show/parse-part.ts';
+import {printRecordPart} from './show/print-part.ts';
+import {runRecoverValues} from './show/recover.ts';
 
 /** Exits 8 if the release record is corrupt. */
-export const show: Command = {
+export const showCommand: Command = {
 	name: 'show',
 	summary: 'Print the values, manifest or another part of a revision',
 	usage: ['show NAME PART', 'show NAMESPACE/NAME@REVISION PART'],
@@ -24,89 +24,89 @@ export const show: Command = {
 	],
 	flags: [
 		revisionFlag,
-		yes('all', 'Include the chart\'s default values', 'a'),
-		yes('reveal', 'Print secrets unredacted; recorded in the journal'),
-		yes('redacted', 'Allow redacted output to a file or pipe'),
-		valued('recover FILE', 'text', 'Write unredacted values to a new file with mode 0600; recorded in the journal'),
-		yes('overwrite', 'Let --recover replace an existing file'),
+		defineBooleanFlag('all', 'Include the chart\'s default values', 'a'),
+		defineBooleanFlag('reveal', 'Print secrets unredacted; recorded in the journal'),
+		defineBooleanFlag('redacted', 'Allow redacted output to a file or pipe'),
+		defineValueFlag('recover FILE', 'text', 'Write unredacted values to a new file with mode 0600; recorded in the journal'),
+		defineBooleanFlag('overwrite', 'Let --recover replace an existing file'),
 	],
 	outputs: ['text', 'json', 'yaml'],
-	run: async context => runShow(show, context),
+	run: async context => runShow(showCommand, context),
 };
 
-export const get: Command = {
-	...show,
+export const getCommand: Command = {
+	...showCommand,
 	name: 'get',
 	summary: 'Same as show, with the argument order of `helm get`',
 	usage: ['get PART NAME', 'get PART NAMESPACE/NAME@REVISION'],
 	examples: ['get values api -n payments', 'get manifest api --revision 3'],
 	async run(context) {
-		const [part, name, ...rest] = context.words;
-		const words = part === undefined || name === undefined ? context.words : [name, part === 'all' ? 'record' : part, ...rest];
-		return runShow(get, {...context, words});
+		const [part, name, ...rest] = context.positionals;
+		const positionals = part === undefined || name === undefined ? context.positionals : [name, part === 'all' ? 'record' : part, ...rest];
+		return runShow(getCommand, {...context, positionals});
 	},
 };
 
-type Asked = {readonly release: NamedRelease; readonly part: Part; readonly reveal: boolean; readonly all: boolean};
+type ShowArguments = {readonly release: ReleaseArgument; readonly part: ReleasePart; readonly reveal: boolean; readonly all: boolean};
 
-const isPart = (word: string | undefined): boolean => (parts as readonly unknown[]).includes(word);
+const isPart = (argument: string | undefined): boolean => (releaseParts as readonly unknown[]).includes(argument);
 
-const runShow = async (command: Command, context: Context): Promise<ExitCode> => {
-	const {words, flags, format, output} = context;
-	const isSwapped = words.length === 2 && isPart(words[0]) && !isPart(words[1]);
-	const asked = readLine(command, isSwapped ? {...context, words: words.toReversed()} : context);
-	if (!asked.ok) {
-		return output.problem(asked.problem);
+const runShow = async (command: Command, context: CommandContext): Promise<ExitCode> => {
+	const {positionals, flags, format, output} = context;
+	const isSwapped = positionals.length === 2 && isPart(positionals[0]) && !isPart(positionals[1]);
+	const parsedArguments = parseShowArguments(command, isSwapped ? {...context, positionals: positionals.toReversed()} : context);
+	if (!parsedArguments.ok) {
+		return output.problem(parsedArguments.problem);
 	}
 
 	const file = flags.text('recover');
-	return file === null ? showOne(asked.value, context) : recover(asked.value.release, file, {...context, format: format === 'yaml' ? 'json' : format});
+	return file === null ? showReleasePart(parsedArguments.value, context) : runRecoverValues(parsedArguments.value.release, file, {...context, format: format === 'yaml' ? 'json' : format});
 };
 
 /** Validates the arguments before anything is read. */
-const readLine = (command: Command, context: Context): Result<Asked> => {
-	const {words, flags} = context;
-	const named = expectWords(words, 2, 2, command);
+const parseShowArguments = (command: Command, context: CommandContext): Result<ShowArguments> => {
+	const {positionals, flags} = context;
+	const checkedArguments = checkArgumentCount(positionals, 2, 2, command);
 
-	if (!named.ok) {
-		return named;
+	if (!checkedArguments.ok) {
+		return checkedArguments;
 	}
 
-	const parsed = parsePart(named.value[1]!, context, !flags.given('recover') && !flags.yes('overwrite'));
+	const parsed = parseRecordPart(checkedArguments.value[1]!, context, !flags.given('recover') && !flags.isSet('overwrite'));
 	if (!parsed.ok) {
 		return parsed;
 	}
 
 	const part = parsed.value;
-	const recovering = checkRecover(part, flags);
-	if (!recovering.ok) {
-		return recovering;
+	const recoverCheck = checkRecoverFlags(part, flags);
+	if (!recoverCheck.ok) {
+		return recoverCheck;
 	}
 
-	const release = releaseNamed(context, command, {words: 2, revisions: true});
-	return release.ok ? ok({release: release.value, part, reveal: flags.yes('reveal'), all: flags.yes('all')}) : release;
+	const release = resolveReleaseArgument(context, command, {maxPositionals: 2, revisions: true});
+	return release.ok ? ok({release: release.value, part, reveal: flags.isSet('reveal'), all: flags.isSet('all')}) : release;
 };
 
 /** `--recover` applies only to user-supplied values, and excludes flags that change how they are printed. */
-const checkRecover = (part: Part, flags: Context['flags']): Result<null> => {
+const checkRecoverFlags = (part: ReleasePart, flags: CommandContext['flags']): Result<null> => {
 	const file = flags.text('recover');
 
 	if (file === null) {
-		return flags.yes('overwrite') ? fail('usage', '--overwrite requires --recover FILE.', null) : ok(null);
+		return flags.isSet('overwrite') ? fail('usage', '--overwrite requires --recover FILE.', null) : ok(null);
 	}
 
-	const other = ['all', 'reveal', 'redacted'].find(name => flags.yes(name));
+	const conflictingFlag = ['all', 'reveal', 'redacted'].find(name => flags.isSet(name));
 
-	if (part !== 'values' || other !== undefined) {
+	if (part !== 'values' || conflictingFlag !== undefined) {
 		return part === 'values'
-			? fail('usage', `--recover writes the user-supplied values as stored, so it cannot be combined with --${other!}.`, 'Remove one of the flags.')
+			? fail('usage', `--recover writes the user-supplied values as stored, so it cannot be combined with --${conflictingFlag!}.`, 'Remove one of the flags.')
 			: fail('usage', `--recover applies only to values, not to ${part}.`, null);
 	}
 
 	return file === '-' ? fail('usage', '--recover cannot write to standard output.', 'Pass a file name, or use --reveal to print the values.') : ok(null);
 };
 
-export const showOne = async ({release, part, reveal, all}: Asked, context: Context): Promise<ExitCode> => {
+export const showReleasePart = async ({release, part, reveal, all}: ShowArguments, context: CommandContext): Promise<ExitCode> => {
 	const {output, open, format, signal} = context;
 	const session = await open();
 
@@ -114,7 +114,7 @@ export const showOne = async ({release, part, reveal, all}: Asked, context: Cont
 		return output.problem(session.problem);
 	}
 
-	const result = await output.drain(showPart(session.value, {
+	const result = await output.drain(readReleasePart(session.value, {
 		...release, part, reveal, all, contents: format === 'json',
 	}, signal));
 
@@ -122,16 +122,16 @@ export const showOne = async ({release, part, reveal, all}: Asked, context: Cont
 		return output.problem(result.problem);
 	}
 
-	const noted = reveal ? await note(session.value, result.value, context) : ok(null);
+	const journaled = reveal ? await auditReveal(session.value, result.value, context) : ok(null);
 
-	if (!noted.ok) {
-		return output.problem(noted.problem);
+	if (!journaled.ok) {
+		return output.problem(journaled.problem);
 	}
 
-	printPart(result.value, {format, reveal, output});
+	printRecordPart(result.value, {format, reveal, output});
 	const {fault} = result.value;
 	return fault === null ? 0 : output.problem(fail('record-fault', fault.message, fault.hint).problem);
 };
 
 /** Must be called before printing, so that secrets are never revealed without a journal entry. */
-const note = async (session: Session, {release, part}: Parameters<typeof journalReveal>[1], {options}: Context): Promise<Result<null>> => journalReveal(session, {release, part}, options.environment);
+const auditReveal = async (session: Session, {release, part}: Parameters<typeof recordRevealInJournal>[1], {options}: CommandContext): Promise<Result<null>> => recordRevealInJournal(session, {release, part}, options.environment);

@@ -1,6 +1,6 @@
 import type {Command} from '../command.ts';
-import {releaseNamed, revisionFlag} from '../parse/release-named.ts';
-import {showOne} from './show.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
+import {showReleasePart} from './show.ts';
 import {triage} from './triage.ts';
 
 export const status: Command = {
@@ -14,7 +14,7 @@ export const status: Command = {
 	flags: [revisionFlag, ...triage.flags],
 	outputs: triage.outputs,
 	async run(context) {
-		const release = releaseNamed(context, status, {revisions: true});
+		const release = resolveReleaseArgument(context, status, {revisions: true});
 		if (!release.ok) {
 			return context.output.problem(release.problem);
 		}
@@ -25,6 +25,6 @@ export const status: Command = {
 
 		return context.flags.given('log')
 			? context.output.problem({code: 'usage', message: '--log applies to the whole release.', hint: 'Remove the revision or --log.'})
-			: showOne({release: release.value, part: 'metadata', reveal: false, all: false}, context);
+			: showReleasePart({release: release.value, part: 'metadata', reveal: false, all: false}, context);
 	},
 };

@@ -1,9 +1,9 @@
-import type {Shown} from '../../core/text/shown.ts';
+import type {SafeText} from '../../core/text/shown.ts';
 
 /** A semantic color, mapped to ANSI codes only in this module. */
 export type Tone = 'plain' | 'good' | 'attention' | 'bad' | 'progress' | 'quiet' | 'strong';
 
-const codes: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>> = {
+const ansiCodesByTone: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>> = {
 	good: ['32', '39'],
 	attention: ['33', '39'],
 	bad: ['31', '39'],
@@ -13,13 +13,13 @@ const codes: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>>
 };
 
 /** Colors sanitized text. Color must never be the only carrier of meaning. */
-export const paint = (text: Shown, tone: Tone): Shown => tone === 'plain' || text === ''
+export const colorize = (text: SafeText, tone: Tone): SafeText => tone === 'plain' || text === ''
 	? text
-	: `\u{1B}[${codes[tone][0]}m${text}\u{1B}[${codes[tone][1]}m` as Shown;
+	: `\u{1B}[${ansiCodesByTone[tone][0]}m${text}\u{1B}[${ansiCodesByTone[tone][1]}m` as SafeText;
 
 /** Color requires a capable terminal, and is disabled by `--no-color` or a non-empty `NO_COLOR` (see no-color.org). */
-export const wantsColour = ({isTerminal, refused, environment}: {
+export const shouldUseColor = ({isTerminal, refused: isDisabled, environment}: {
 	readonly isTerminal: boolean;
 	readonly refused: boolean;
 	readonly environment: Readonly<Record<string, string | undefined>>;
-}): boolean => isTerminal && !refused && (environment['NO_COLOR'] ?? '') === '' && environment['TERM'] !== 'dumb';
+}): boolean => isTerminal && !isDisabled && (environment['NO_COLOR'] ?? '') === '' && environment['TERM'] !== 'dumb';

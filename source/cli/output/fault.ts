@@ -1,28 +1,28 @@
-import type {Fault, HelmReaction} from '../../core/record/types.ts';
-import {shown, words, type Shown} from '../../core/text/shown.ts';
+import type {DecodeError, HelmDecodeBehavior} from '../../core/record/types.ts';
+import {safeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
 import type {Output} from './output.ts';
-import type {ShownJson} from './shown-json.ts';
+import type {SafeJson} from './shown-json.ts';
 
-const reactions: Readonly<Record<HelmReaction, Shown>> = {
-	skips: words('Helm silently skips this record.'),
-	panics: words('Helm crashes on this record.'),
-	refuses: words('Helm rejects this record with an error.'),
-	reads: words('Helm can read this record.'),
+const helmReactionMessages: Readonly<Record<HelmDecodeBehavior, SafeText>> = {
+	skips: safeLiteral('Helm silently skips this record.'),
+	panics: safeLiteral('Helm crashes on this record.'),
+	refuses: safeLiteral('Helm rejects this record with an error.'),
+	reads: safeLiteral('Helm can read this record.'),
 };
 
-export const reactionWords = (fault: Fault): Shown => reactions[fault.helm];
+export const describeHelmReaction = (error: DecodeError): SafeText => helmReactionMessages[error.helm];
 
-export const faultJson = (fault: Fault | null, {text}: Output): ShownJson => fault === null
+export const serializeDecodeError = (error: DecodeError | null, {text}: Output): SafeJson => error === null
 	? null
 	: {
-		code: words(fault.code),
-		message: text(fault.message),
-		layer: words(fault.layer),
-		offset: fault.offset,
-		hint: text(fault.hint),
+		code: safeLiteral(error.code),
+		message: text(error.message),
+		layer: safeLiteral(error.layer),
+		offset: error.offset,
+		hint: text(error.hint),
 	};
 
 /** Formats a decode error briefly enough for a table cell. */
-export const faultCell = ({code, layer, offset}: Fault): Shown => offset === null
-	? shown`${words(code)} in layer ${words(layer)}`
-	: shown`${words(code)} at byte ${offset} of layer ${words(layer)}`;
+export const formatDecodeErrorCell = ({code, layer, offset}: DecodeError): SafeText => offset === null
+	? safeText`${safeLiteral(code)} in layer ${safeLiteral(layer)}`
+	: safeText`${safeLiteral(code)} at byte ${offset} of layer ${safeLiteral(layer)}`;

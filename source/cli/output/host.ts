@@ -1,6 +1,6 @@
 import process from 'node:process';
 
-type Sink = {
+type OutputStream = {
 	readonly write: (text: string) => void;
 	readonly isTerminal: boolean;
 	/** The current terminal width, or null if it is unknown or the stream is not a terminal. */
@@ -8,12 +8,12 @@ type Sink = {
 };
 
 /** `interrupted` is Ctrl-C. `closed` means that the reader of our output exited, as `head` does. */
-export type StopReason = 'interrupted' | 'closed';
+export type TerminationReason = 'interrupted' | 'closed';
 
 /** The process facilities that the CLI uses, so that tests can supply their own. */
 export type Host = {
-	readonly stdout: Sink;
-	readonly stderr: Sink;
+	readonly stdout: OutputStream;
+	readonly stderr: OutputStream;
 	readonly stdinIsTerminal: boolean;
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	/** Reads the next line of input, or null at the end of input. */
@@ -22,14 +22,14 @@ export type Host = {
 	 * Calls `stop` at most once per reason, and returns an unsubscribe function. A second Ctrl-C terminates the
 	 * process.
 	 */
-	readonly onStop: (stop: (reason: StopReason) => void) => () => void;
+	readonly onStop: (stop: (reason: TerminationReason) => void) => () => void;
 	/** Calls `report` on an uncaught error and exits with the code it returns. Returns an unsubscribe function. */
 	readonly onCrash: (report: (error: unknown) => number) => () => void;
 	/** Starts a timer that does not keep the process alive. Returns a function that cancels it. */
 	readonly after: (milliseconds: number, action: () => void) => () => void;
 };
 
-const sinkOf = (stream: NodeJS.WriteStream): Sink => ({
+const wrapWriteStream = (stream: NodeJS.WriteStream): OutputStream => ({
 	write(text) {
 		stream.write(text);
 	},
@@ -71,12 +71,12 @@ const readLine = async (signal: AbortSignal): Promise<string | null> => new Prom
 	stdin.resume();
 });
 
-const onStop = (stop: (reason: StopReason) => void): (() => void) => {
-	const interrupted = (): void => {
+const onStop = (stop: (reason: TerminationReason) => void): (() => void) => {
+	const handleInterrupt = (): void => {
 		stop('interrupted');
 	};
 
-	const closed = (error: NodeJS.ErrnoException): void => {
+	const handleStreamError = (error: NodeJS.ErrnoException): void => {
 		if (error.code !== 'EPIPE') {
 			throw error;
 		}
@@ -84,31 +84,31 @@ const onStop = (stop: (reason: StopReason) => void): (() => void) => {
 		stop('closed');
 	};
 
-	process.once('SIGINT', interrupted);
-	process.stdout.on('error', closed);
-	process.stderr.on('error', closed);
+	process.once('SIGINT', handleInterrupt);
+	process.stdout.on('error', handleStreamError);
+	process.stderr.on('error', handleStreamError);
 	return () => {
-		process.off('SIGINT', interrupted);
+		process.off('SIGINT', handleInterrupt);
 	};
 };
 
 const onCrash = (report: (error: unknown) => number): (() => void) => {
-	const crashed = (error: unknown): void => {
+	const handleCrash = (error: unknown): void => {
 		// The process state is unknown after an uncaught error, so exit immediately.
 		// eslint-disable-next-line unicorn/no-process-exit
 		process.exit(report(error));
 	};
 
-	process.once('uncaughtException', crashed);
+	process.once('uncaughtException', handleCrash);
 	return () => {
-		process.off('uncaughtException', crashed);
+		process.off('uncaughtException', handleCrash);
 	};
 };
 
 /** Stream error handlers are never removed, because the pipe can close while the last bytes are being written. */
-export const processHost = (): Host => ({
-	stdout: sinkOf(process.stdout),
-	stderr: sinkOf(process.stderr),
+export const createProcessHost = (): Host => ({
+	stdout: wrapWriteStream(process.stdout),
+	stderr: wrapWriteStream(process.stderr),
 	// This is a getter because Node creates the stdin stream on first access.
 	get stdinIsTerminal() {
 		return process.stdin.isTTY;

@@ -1,44 +1,44 @@
-import {exitOf, type ExitCode, type Problem, type Result} from '../../core/problem/problem.ts';
+import {getErrorExitCode, type ExitCode, type AppError, type Result} from '../../core/problem/problem.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
-import {stripControl} from '../../core/text/sanitise.ts';
-import {joinShown, words, type Shown} from '../../core/text/shown.ts';
-import type {Steps} from '../../ports/step.ts';
+import {stripControlCharacters} from '../../core/text/sanitise.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
+import type {AsyncTask} from '../../ports/step.ts';
 import type {Host} from './host.ts';
-import {createProgress} from './progress.ts';
-import {printJson, type ShownJson} from './shown-json.ts';
+import {createProgressLine} from './progress.ts';
+import {stringifySafeJson, type SafeJson} from './shown-json.ts';
 
 /**
  * Writes all CLI output, and only prints `SafeText`. Data goes to standard output, everything else to standard error.
  */
 export type Output = {
 	/** Redacts text, keeping line breaks. */
-	readonly text: (data: string) => Shown;
+	readonly text: (data: string) => SafeText;
 	/** Redacts text and collapses its whitespace to a single line. */
-	readonly line: (data: string) => Shown;
+	readonly line: (data: string) => SafeText;
 	/**
 	 * Sanitizes a resource, namespace or release name. A valid Kubernetes name is never redacted, even if it equals a
 	 * Secret value.
 	 */
-	readonly name: (data: string) => Shown;
+	readonly name: (data: string) => SafeText;
 	/**
 	 * Sanitizes a suggested command without redacting it. It contains only names and our flags, and redacting a name
 	 * would change the command.
 	 */
-	readonly command: (data: string) => Shown;
+	readonly command: (data: string) => SafeText;
 	/** Writes to standard output, with a line break at the end. */
-	readonly print: (text: Shown) => void;
-	readonly json: (value: ShownJson) => void;
+	readonly print: (text: SafeText) => void;
+	readonly json: (value: SafeJson) => void;
 	/** Writes a notice to standard error, prefixed with `helm-triage: `. */
-	readonly remark: (text: Shown) => void;
+	readonly remark: (text: SafeText) => void;
 	/** Writes an error and its hint to standard error, and returns the matching exit code. */
-	readonly problem: (problem: Problem) => ExitCode;
+	readonly problem: (error: AppError) => ExitCode;
 	/** Runs an operation to completion while showing its progress. */
-	readonly drain: <T>(steps: Steps<T>) => Promise<Result<T>>;
+	readonly drain: <T>(steps: AsyncTask<T>) => Promise<Result<T>>;
 	/** Whether standard output is a terminal. */
 	readonly isTerminal: boolean;
 	/** The terminal width, or null if standard output is not a terminal. */
 	readonly columns: number | null;
-	readonly colour: boolean;
+	readonly color: boolean;
 	/** Redacts with the session's redactor from now on. */
 	readonly redactWith: (redactor: Redactor) => void;
 };
@@ -47,42 +47,42 @@ export type Output = {
  * Matches an RFC 1123 subdomain, the format of Kubernetes names. Tokens and connection strings are not expected to
  * match it.
  */
-const isName = (text: string): boolean => text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/v.test(text);
+const isKubernetesName = (text: string): boolean => text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/v.test(text);
 
-export const createOutput = (host: Host, redactor: Redactor, colour: boolean): Output => {
-	const progress = createProgress(host);
-	let current = redactor;
-	const text = (data: string): Shown => current.text(data);
-	const line = (data: string): Shown => text(data.replaceAll(/\s+/gv, ' ').trim());
+export const createOutput = (host: Host, redactor: Redactor, color: boolean): Output => {
+	const progress = createProgressLine(host);
+	let activeRedactor = redactor;
+	const text = (data: string): SafeText => activeRedactor.text(data);
+	const line = (data: string): SafeText => text(data.replaceAll(/\s+/gv, ' ').trim());
 
-	const remark = (message: Shown): void => {
+	const printNotice = (message: SafeText): void => {
 		progress.clear();
-		host.stderr.write(`${joinShown([words('helm-triage: '), message])}\n`);
+		host.stderr.write(`${joinSafeText([safeLiteral('helm-triage: '), message])}\n`);
 	};
 
-	const print = (shown: Shown): void => {
+	const print = (safeText: SafeText): void => {
 		progress.clear();
-		host.stdout.write(shown.endsWith('\n') || shown === '' ? shown : `${shown}\n`);
+		host.stdout.write(safeText.endsWith('\n') || safeText === '' ? safeText : `${safeText}\n`);
 	};
 
 	return {
 		text,
 		line,
-		name: data => isName(data) ? data as Shown : line(data),
-		command: data => stripControl(data, 'mark') as Shown,
+		name: data => isKubernetesName(data) ? data as SafeText : line(data),
+		command: data => stripControlCharacters(data, 'mark') as SafeText,
 		print,
 		json(value) {
-			print(printJson(value));
+			print(stringifySafeJson(value));
 		},
-		remark,
-		problem(problem) {
-			remark(text(problem.message));
+		remark: printNotice,
+		problem(error) {
+			printNotice(text(error.message));
 
-			if (problem.hint !== null) {
-				host.stderr.write(`  ${text(problem.hint).replaceAll('\n', '\n  ')}\n`);
+			if (error.hint !== null) {
+				host.stderr.write(`  ${text(error.hint).replaceAll('\n', '\n  ')}\n`);
 			}
 
-			return exitOf(problem);
+			return getErrorExitCode(error);
 		},
 		async drain(steps) {
 			for (;;) {
@@ -98,14 +98,14 @@ export const createOutput = (host: Host, redactor: Redactor, colour: boolean): O
 				}
 
 				const {what, done, total} = step.value;
-				progress.say(line(what), done, total);
+				progress.report(line(what), done, total);
 			}
 		},
 		isTerminal: host.stdout.isTerminal,
 		columns: host.stdout.columns(),
-		colour,
+		color,
 		redactWith(next) {
-			current = next;
+			activeRedactor = next;
 		},
 	};
 };

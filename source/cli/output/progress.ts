@@ -1,25 +1,25 @@
-import {joinShown, words, type Shown} from '../../core/text/shown.ts';
-import {headOf} from '../../core/text/width.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
+import {takeLeadingColumns} from '../../core/text/width.ts';
 import type {Host} from './host.ts';
 
 /** A progress line on standard error. */
-type Progress = {
+type ProgressLine = {
 	/** Updates the progress. Nothing is drawn for the first half second. */
-	readonly say: (what: Shown, done: number, total: number | null) => void;
+	readonly report: (label: SafeText, done: number, total: number | null) => void;
 	/** Erases the line. Call this before writing other output, and when finished. */
 	readonly clear: () => void;
 };
 
 /** Avoids flicker for operations that finish quickly. */
-const patience = 500;
+const progressDelayMs = 500;
 
-const erase = '\r\u{1B}[2K';
+const eraseLineSequence = '\r\u{1B}[2K';
 
 /** Prints nothing unless standard error is a terminal, so that logs stay clean. */
-export const createProgress = (host: Host): Progress => {
-	let isPatient = true;
+export const createProgressLine = (host: Host): ProgressLine => {
+	let isDelayed = true;
 	let isDrawn = false;
-	let latest: Shown | null = null;
+	let latest: SafeText | null = null;
 	let cancel: (() => void) | null = null;
 
 	const draw = (): void => {
@@ -27,38 +27,38 @@ export const createProgress = (host: Host): Progress => {
 			return;
 		}
 
-		const room = Math.max(1, (host.stderr.columns() ?? 80) - 1);
-		host.stderr.write(`${erase}${headOf(latest, room)}`);
+		const maxWidth = Math.max(1, (host.stderr.columns() ?? 80) - 1);
+		host.stderr.write(`${eraseLineSequence}${takeLeadingColumns(latest, maxWidth)}`);
 		isDrawn = true;
 	};
 
 	return {
-		say(what, done, total) {
+		report(label, done, total) {
 			if (!host.stderr.isTerminal) {
 				return;
 			}
 
-			latest = total === null ? what : joinShown([what, `${done} of ${total}` as Shown], words(' '));
-			cancel ??= host.after(patience, () => {
-				isPatient = false;
+			latest = total === null ? label : joinSafeText([label, `${done} of ${total}` as SafeText], safeLiteral(' '));
+			cancel ??= host.after(progressDelayMs, () => {
+				isDelayed = false;
 				draw();
 			});
 
-			if (!isPatient) {
+			if (!isDelayed) {
 				draw();
 			}
 		},
 		clear() {
 			cancel?.();
 			cancel = null;
-			isPatient = true;
+			isDelayed = true;
 			latest = null;
 
 			if (!isDrawn) {
 				return;
 			}
 
-			host.stderr.write(erase);
+			host.stderr.write(eraseLineSequence);
 			isDrawn = false;
 		},
 	};

@@ -1,16 +1,16 @@
 import type {ReleaseReference} from '../../core/ledger/types.ts';
-import {joinShown, words, type Shown} from '../../core/text/shown.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
 import type {Output} from './output.ts';
-import type {ShownJson} from './shown-json.ts';
+import type {SafeJson} from './shown-json.ts';
 
-export const releaseJson = ({namespace, name, revision, driver}: ReleaseReference, output: Output): ShownJson => ({
+export const serializeReleaseReference = ({namespace, name, revision, driver}: ReleaseReference, output: Output): SafeJson => ({
 	namespace: namespace === null ? null : output.name(namespace),
 	name: output.name(name),
 	revision,
-	driver: words(driver),
+	driver: safeLiteral(driver),
 });
 
 /** Formats a release as `NAMESPACE/NAME`. */
-export const releaseWords = ({namespace, name}: {readonly namespace: string | null; readonly name: string}, output: Output): Shown => namespace === null
+export const formatReleaseReference = ({namespace, name}: {readonly namespace: string | null; readonly name: string}, output: Output): SafeText => namespace === null
 	? output.name(name)
-	: joinShown([output.name(namespace), output.name(name)], words('/'));
+	: joinSafeText([output.name(namespace), output.name(name)], safeLiteral('/'));

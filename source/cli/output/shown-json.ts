@@ -1,17 +1,17 @@
 import type {JsonValue} from '../../core/record/types.ts';
-import {escapeControl} from '../../core/text/sanitise.ts';
-import type {Shown} from '../../core/text/shown.ts';
+import {escapeControlCharacters} from '../../core/text/sanitise.ts';
+import type {SafeText} from '../../core/text/shown.ts';
 
 /** A JSON value in which every string and key is either redacted or one of our own literals. */
-export type ShownJson = null | boolean | number | Shown | readonly ShownJson[] | {readonly [key: string]: ShownJson};
+export type SafeJson = null | boolean | number | SafeText | readonly SafeJson[] | {readonly [key: string]: SafeJson};
 
 /**
  * Redacts every string and key of a JSON value before escaping could hide a secret. Keys that become identical get a
  * numeric suffix, so that no entry is lost.
  */
-export const shownJson = (value: JsonValue, text: (data: string) => Shown): ShownJson => {
+export const toSafeJson = (value: JsonValue, redact: (data: string) => SafeText): SafeJson => {
 	if (typeof value === 'string') {
-		return text(value);
+		return redact(value);
 	}
 
 	if (typeof value !== 'object' || value === null) {
@@ -19,24 +19,24 @@ export const shownJson = (value: JsonValue, text: (data: string) => Shown): Show
 	}
 
 	if (Array.isArray(value)) {
-		return value.map((item: JsonValue) => shownJson(item, text));
+		return value.map((item: JsonValue) => toSafeJson(item, redact));
 	}
 
-	const shown: Record<string, ShownJson> = Object.create(null) as Record<string, ShownJson>;
+	const redacted: Record<string, SafeJson> = Object.create(null) as Record<string, SafeJson>;
 
 	for (const [key, item] of Object.entries(value)) {
-		const base = text(key);
+		const base = redact(key);
 		let name: string = base;
 
-		for (let count = 2; Object.hasOwn(shown, name); count++) {
+		for (let count = 2; Object.hasOwn(redacted, name); count++) {
 			name = `${base}~${count}`;
 		}
 
-		shown[name] = shownJson(item, text);
+		redacted[name] = toSafeJson(item, redact);
 	}
 
-	return shown;
+	return redacted;
 };
 
 /** Indents by two spaces and writes terminal control characters as JSON escapes. */
-export const printJson = (value: ShownJson): Shown => escapeControl(JSON.stringify(value, null, 2)) as Shown;
+export const stringifySafeJson = (value: SafeJson): SafeText => escapeControlCharacters(JSON.stringify(value, null, 2)) as SafeText;

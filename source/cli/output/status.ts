@@ -1,8 +1,8 @@
-import type {Shown} from '../../core/text/shown.ts';
+import type {SafeText} from '../../core/text/shown.ts';
 import type {Tone} from './colour.ts';
 import type {Output} from './output.ts';
 
-const tones: Readonly<Record<string, Tone>> = {
+const tonesByStatus: Readonly<Record<string, Tone>> = {
 	deployed: 'good',
 	superseded: 'quiet',
 	uninstalled: 'quiet',
@@ -15,13 +15,13 @@ const tones: Readonly<Record<string, Tone>> = {
 };
 
 /** A status that Helm does not define is highlighted as a warning. */
-export const statusTone = (status: string | null): Tone => Object.hasOwn(tones, status ?? '') ? tones[status ?? '']! : 'attention';
+export const getStatusTone = (status: string | null): Tone => Object.hasOwn(tonesByStatus, status ?? '') ? tonesByStatus[status ?? '']! : 'attention';
 
 /** Standard Helm statuses are never redacted. Any other value is treated as untrusted data. */
-export const statusWord = (status: string | null, {line}: Output): Shown | null => {
+export const sanitizeReleaseStatus = (status: string | null, {line}: Output): SafeText | null => {
 	if (status === null) {
 		return null;
 	}
 
-	return Object.hasOwn(tones, status) ? status as Shown : line(status);
+	return Object.hasOwn(tonesByStatus, status) ? status as SafeText : line(status);
 };

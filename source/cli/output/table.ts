@@ -1,48 +1,48 @@
-import {joinShown, words, type Shown} from '../../core/text/shown.ts';
-import {fit, widthOf} from '../../core/text/width.ts';
-import {paint, type Tone} from './colour.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
+import {fitToWidth, getDisplayWidth} from '../../core/text/width.ts';
+import {colorize, type Tone} from './colour.ts';
 
 export type Column = {
-	readonly title: Shown;
+	readonly title: SafeText;
 	readonly align: 'left' | 'right';
 	/** The minimum width on a terminal, or null if the column is never truncated. */
 	readonly least: number | null;
 };
 
-export type Cell = {readonly text: Shown; readonly tone: Tone};
+export type Cell = {readonly text: SafeText; readonly tone: Tone};
 
-export const cell = (text: Shown, tone: Tone = 'plain'): Cell => ({text, tone});
+export const createTableCell = (text: SafeText, tone: Tone = 'plain'): Cell => ({text, tone});
 
-const gap = words('  ');
+const columnGap = safeLiteral('  ');
 
 /** Uses a loop because spreading thousands of arguments can overflow the stack. */
-const widestOf = (texts: readonly Shown[]): number => {
+const getMaxDisplayWidth = (texts: readonly SafeText[]): number => {
 	let widest = 0;
 
 	for (const text of texts) {
-		widest = Math.max(widest, widthOf(text));
+		widest = Math.max(widest, getDisplayWidth(text));
 	}
 
 	return widest;
 };
 
 /** Repeatedly narrows the widest shrinkable column, so that narrow columns stay intact. */
-const fitWidths = (natural: readonly number[], columns: readonly Column[], available: number): readonly number[] => {
-	const widths = [...natural];
-	let over = widths.reduce((sum, width) => sum + width, 0) + (gap.length * (widths.length - 1)) - available;
+const fitColumnWidths = (contentWidths: readonly number[], columns: readonly Column[], available: number): readonly number[] => {
+	const widths = [...contentWidths];
+	let excess = widths.reduce((sum, width) => sum + width, 0) + (columnGap.length * (widths.length - 1)) - available;
 
-	while (over > 0) {
-		const giving = widths
+	while (excess > 0) {
+		const widestShrinkable = widths
 			.map((width, index) => ({width, index, least: columns[index]!.least}))
-			.filter(({width, least}) => least !== null && width > least)
+			.filter(({width, least: minWidth}) => minWidth !== null && width > minWidth)
 			.toSorted((left, right) => right.width - left.width)[0];
 
-		if (giving === undefined) {
+		if (widestShrinkable === undefined) {
 			break;
 		}
 
-		widths[giving.index]! -= 1;
-		over--;
+		widths[widestShrinkable.index]! -= 1;
+		excess--;
 	}
 
 	return widths;
@@ -52,17 +52,17 @@ const fitWidths = (natural: readonly number[], columns: readonly Column[], avail
  * Lays out single-line cells by display width, without padding the last column. `columns` is the terminal width. If it
  * is null, nothing is truncated, so that `grep` and `awk` see complete values.
  */
-export const table = async (head: readonly Column[], rows: ReadonlyArray<readonly Cell[]>, {columns, colour}: {readonly columns: number | null; readonly colour: boolean}): Promise<Shown> => {
-	const lines = [head.map(({title}) => cell(title, 'quiet')), ...rows];
-	const natural = head.map((_, index) => widestOf(lines.map(cells => cells[index]!.text)));
-	const widths = columns === null ? natural : fitWidths(natural, head, columns);
+export const formatTerminalTable = async (headers: readonly Column[], rows: ReadonlyArray<readonly Cell[]>, {columns, color}: {readonly columns: number | null; readonly color: boolean}): Promise<SafeText> => {
+	const lines = [headers.map(({title}) => createTableCell(title, 'quiet')), ...rows];
+	const contentWidths = headers.map((_, index) => getMaxDisplayWidth(lines.map(cells => cells[index]!.text)));
+	const widths = columns === null ? contentWidths : fitColumnWidths(contentWidths, headers, columns);
 
-	const fitted = ({text}: Cell, index: number): Shown => {
-		const {align} = head[index]!;
-		const isShort = index === head.length - 1 && align === 'left' && widthOf(text) <= widths[index]!;
-		return isShort ? text : fit(text, widths[index]!, align);
+	const fitCell = ({text}: Cell, index: number): SafeText => {
+		const {align} = headers[index]!;
+		const isShort = index === headers.length - 1 && align === 'left' && getDisplayWidth(text) <= widths[index]!;
+		return isShort ? text : fitToWidth(text, widths[index]!, align);
 	};
 
-	const lineOf = (cells: readonly Cell[]): Shown => joinShown(cells.map((one, index) => colour ? paint(fitted(one, index), one.tone) : fitted(one, index)), gap).trimEnd() as Shown;
-	return joinShown(lines.map(lineOf), words('\n'));
+	const formatRow = (cells: readonly Cell[]): SafeText => joinSafeText(cells.map((tableCell, index) => color ? colorize(fitCell(tableCell, index), tableCell.tone) : fitCell(tableCell, index)), columnGap).trimEnd() as SafeText;
+	return joinSafeText(lines.map(formatRow), safeLiteral('\n'));
 };

@@ -1,10 +1,10 @@
-import type {ToldLine, ToldRole} from '../../core/print/told.ts';
-import type {Shown} from '../../core/text/shown.ts';
-import {paint, type Tone} from './colour.ts';
+import type {StyledLine, LineStyle} from '../../core/print/told.ts';
+import type {SafeText} from '../../core/text/shown.ts';
+import {colorize, type Tone} from './colour.ts';
 import type {Output} from './output.ts';
 
 // `before` and `after` avoid red and green, because neither side of a diff is good or bad.
-const tones: Readonly<Record<ToldRole, Tone>> = {
+const tonesByLineRole: Readonly<Record<LineStyle, Tone>> = {
 	good: 'good',
 	attention: 'attention',
 	bad: 'bad',
@@ -15,7 +15,7 @@ const tones: Readonly<Record<ToldRole, Tone>> = {
 	plain: 'plain',
 };
 
-export const toldLines = (lines: readonly ToldLine[], output: Output): readonly Shown[] => lines.map(({text, role}) => {
+export const renderStyledLines = (lines: readonly StyledLine[], output: Output): readonly SafeText[] => lines.map(({text, role}) => {
 	const line = output.text(text);
-	return output.colour ? paint(line, tones[role]) : line;
+	return output.color ? colorize(line, tonesByLineRole[role]) : line;
 });

@@ -2,11 +2,11 @@ import meow from 'meow';
 import type {FlagValues} from '../../core/command/flags.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {parseDuration} from '../../core/text/parse-duration.ts';
-import {suggest} from '../../core/text/suggest.ts';
+import {suggestClosestMatch} from '../../core/text/suggest.ts';
 import type {Flag} from '../command.ts';
 import {parseSize} from './size.ts';
 
-type ParsedArguments = {readonly words: readonly string[]; readonly flags: FlagValues};
+type ParsedArguments = {readonly positionals: readonly string[]; readonly flags: FlagValues};
 
 type Failure = ReturnType<typeof fail>;
 
@@ -14,13 +14,13 @@ type Failure = ReturnType<typeof fail>;
 const stdinPlaceholder = '\0';
 
 /** Parses positional arguments and flags. `help` is the hint for errors that have no better one. */
-export const parseFlags = (tokens: readonly string[], known: readonly Flag[], help: string): Result<ParsedArguments> => {
-	const options = beforeSeparator(tokens);
-	const expanded = options.flatMap(token => expandShortFlags(token, known));
+export const parseFlags = (tokens: readonly string[], knownFlags: readonly Flag[], help: string): Result<ParsedArguments> => {
+	const options = takeBeforeSeparator(tokens);
+	const expanded = options.flatMap(token => expandShortFlags(token, knownFlags));
 
 	// Meow would exit the process on an unknown flag, and ignores a flag whose value is missing.
 	for (const [index, token] of expanded.entries()) {
-		const failure = isFlag(token) ? checkFlag(token, expanded[index + 1], known, help) : null;
+		const failure = isFlag(token) ? checkFlag(token, expanded[index + 1], knownFlags, help) : null;
 		if (failure !== null) {
 			return failure;
 		}
@@ -28,47 +28,47 @@ export const parseFlags = (tokens: readonly string[], known: readonly Flag[], he
 
 	const {input, flags} = meow({
 		importMeta: import.meta,
-		argv: [...expanded.map(token => withImpliedValue(token, known)), ...tokens.slice(options.length)],
+		argv: [...expanded.map(token => withImpliedValue(token, knownFlags)), ...tokens.slice(options.length)],
 		pkg: {name: 'helm-triage'},
 		autoHelp: false,
 		autoVersion: false,
 		// As in Helm, any flag may be repeated and the last value wins.
-		flags: Object.fromEntries(known.map(({name, aliases = []}) => [
+		flags: Object.fromEntries(knownFlags.map(({name, aliases = []}) => [
 			camelCase(name),
 			{type: 'string' as const, isMultiple: true as const, aliases: [...aliases]},
 		])),
 	});
 
-	const valuesOf = (name: string): readonly string[] => restoreStdin(flags[camelCase(name)] ?? []);
-	const invalid = known.flatMap(flag => valuesOf(flag.name).slice(-1).map(value => checkValue(flag, value, help))).find(Boolean);
-	return invalid ?? ok({words: restoreStdin(input), flags: flagValues(valuesOf, known)});
+	const getValues = (name: string): readonly string[] => restoreStdin(flags[camelCase(name)] ?? []);
+	const invalid = knownFlags.flatMap(flag => getValues(flag.name).slice(-1).map(value => checkValue(flag, value, help))).find(Boolean);
+	return invalid ?? ok({positionals: restoreStdin(input), flags: createFlagValues(getValues, knownFlags)});
 };
 
 /**
 Separates the command name from the other arguments. Flags may precede it, and the command's own flags are not known
 yet, so a word after an unknown flag counts as that flag's value unless it names a command.
 */
-export const splitCommand = (line: readonly string[], known: readonly Flag[], commands: readonly string[]): {readonly command: string | null; readonly tokens: readonly string[]} => {
-	const index = beforeSeparator(line).findIndex((token, position) => {
-		const previous = expandShortFlags(line[position - 1] ?? '', known).at(-1)!;
-		const isUnknownFlag = /^(?:--[^=]+|-\w)$/v.test(previous) && findFlag(previous, known) === undefined;
-		return !isFlag(token) && (isUnknownFlag ? commands.includes(token) : flagAwaitingValue(previous, known) === undefined);
+export const splitCommand = (argv: readonly string[], knownFlags: readonly Flag[], commands: readonly string[]): {readonly command: string | null; readonly tokens: readonly string[]} => {
+	const index = takeBeforeSeparator(argv).findIndex((token, position) => {
+		const previous = expandShortFlags(argv[position - 1] ?? '', knownFlags).at(-1)!;
+		const isUnknownFlag = /^(?:--[^=]+|-\w)$/v.test(previous) && findFlag(previous, knownFlags) === undefined;
+		return !isFlag(token) && (isUnknownFlag ? commands.includes(token) : findFlagAwaitingValue(previous, knownFlags) === undefined);
 	});
-	return index === -1 ? {command: null, tokens: line} : {command: line[index]!, tokens: line.toSpliced(index, 1)};
+	return index === -1 ? {command: null, tokens: argv} : {command: argv[index]!, tokens: argv.toSpliced(index, 1)};
 };
 
 /** The arguments before `--`. Everything after it is positional. */
-export const beforeSeparator = (tokens: readonly string[]): readonly string[] => tokens.includes('--') ? tokens.slice(0, tokens.indexOf('--')) : tokens;
+export const takeBeforeSeparator = (tokens: readonly string[]): readonly string[] => tokens.includes('--') ? tokens.slice(0, tokens.indexOf('--')) : tokens;
 
 /** The flag in `token` that takes the next argument as its value, if any. */
-export const flagAwaitingValue = (token: string, known: readonly Flag[]): Flag | undefined => {
-	const flag = findFlag(expandShortFlags(token, known).at(-1)!, known);
-	return flag !== undefined && impliedValue(flag) === null ? flag : undefined;
+export const findFlagAwaitingValue = (token: string, knownFlags: readonly Flag[]): Flag | undefined => {
+	const flag = findFlag(expandShortFlags(token, knownFlags).at(-1)!, knownFlags);
+	return flag !== undefined && getImpliedValue(flag) === null ? flag : undefined;
 };
 
-export const findFlag = (token: string, known: readonly Flag[]): Flag | undefined => known.find(flag => longNames(flag).includes(token));
+export const findFlag = (token: string, knownFlags: readonly Flag[]): Flag | undefined => knownFlags.find(flag => getLongFlagNames(flag).includes(token));
 
-export const longNames = ({name, aliases = []}: Flag): readonly string[] => [name, ...aliases].map(long => `--${long}`);
+export const getLongFlagNames = ({name, aliases = []}: Flag): readonly string[] => [name, ...aliases].map(long => `--${long}`);
 
 const isFlag = (token: string): boolean => token.startsWith('-') && token !== '-';
 
@@ -76,12 +76,12 @@ const camelCase = (name: string): string => name.replaceAll(/-[a-z]/gv, pair => 
 
 const restoreStdin = (values: readonly string[]): readonly string[] => values.map(value => value === stdinPlaceholder ? '-' : value);
 
-const impliedValue = (flag: Flag): string | null => flag.kind === 'yes' ? 'true' : flag.bare;
+const getImpliedValue = (flag: Flag): string | null => flag.kind === 'yes' ? 'true' : flag.bare;
 
 /** Keeps meow from reading `--no-hooks` as a negation, or the word after `--wait` as its value. */
-const withImpliedValue = (token: string, known: readonly Flag[]): string => {
-	const flag = findFlag(token, known);
-	const value = flag === undefined ? null : impliedValue(flag);
+const withImpliedValue = (token: string, knownFlags: readonly Flag[]): string => {
+	const flag = findFlag(token, knownFlags);
+	const value = flag === undefined ? null : getImpliedValue(flag);
 	if (value !== null) {
 		return `${token}=${value}`;
 	}
@@ -90,8 +90,8 @@ const withImpliedValue = (token: string, known: readonly Flag[]): string => {
 };
 
 /** Helm and kubectl read `-ojson` as `--output=json`, where meow would see five flags. */
-const expandShortFlags = (token: string, known: readonly Flag[]): readonly string[] => {
-	const flag = known.find(({short}) => short !== null && token.startsWith(`-${short}`));
+const expandShortFlags = (token: string, knownFlags: readonly Flag[]): readonly string[] => {
+	const flag = knownFlags.find(({short}) => short !== null && token.startsWith(`-${short}`));
 	const rest = token.slice(2);
 	if (flag === undefined || (flag.kind === 'yes' && rest.startsWith('-'))) {
 		return [token];
@@ -102,7 +102,7 @@ const expandShortFlags = (token: string, known: readonly Flag[]): readonly strin
 	}
 
 	return flag.kind === 'yes' && !rest.startsWith('=')
-		? [`--${flag.name}`, ...expandShortFlags(`-${rest}`, known)]
+		? [`--${flag.name}`, ...expandShortFlags(`-${rest}`, knownFlags)]
 		: [`--${flag.name}=${rest.replace(/^=/v, '')}`];
 };
 
@@ -121,16 +121,16 @@ const isTypo = (typed: string, name: string): boolean => {
 	return typed.length > '--abc'.length && ([left.slice(1), swapped].includes(right) || [left, left.slice(1)].includes(right.slice(1)));
 };
 
-const checkFlag = (token: string, next: string | undefined, known: readonly Flag[], help: string): Failure | null => {
+const checkFlag = (token: string, next: string | undefined, knownFlags: readonly Flag[], help: string): Failure | null => {
 	const name = token.split('=', 1)[0]!;
-	const flag = findFlag(name, known);
+	const flag = findFlag(name, knownFlags);
 	if (flag === undefined) {
-		const meant = known.flatMap(candidate => longNames(candidate)).find(candidate => isTypo(name, candidate));
-		return fail('usage', `Unknown flag ${name.startsWith('--') ? name : name.slice(0, 2)}.`, meant === undefined ? help : `Did you mean ${meant}?`);
+		const suggestion = knownFlags.flatMap(candidate => getLongFlagNames(candidate)).find(candidate => isTypo(name, candidate));
+		return fail('usage', `Unknown flag ${name.startsWith('--') ? name : name.slice(0, 2)}.`, suggestion === undefined ? help : `Did you mean ${suggestion}?`);
 	}
 
 	const label = flag.value === null ? name : `${name} ${flag.value}`;
-	const needsNext = token === name && impliedValue(flag) === null;
+	const needsNext = token === name && getImpliedValue(flag) === null;
 	if (token === `${name}=` || (needsNext && next === '')) {
 		return fail('usage', `${label} is empty.`, 'Provide a value or remove the flag.');
 	}
@@ -150,8 +150,8 @@ const checkValue = ({name, kind, choices}: Flag, value: string, help: string): F
 	}
 
 	if (kind === 'choice' && !choices.includes(value)) {
-		const meant = suggest(value, choices);
-		return fail('usage', `Invalid value "${value}" for --${name}.`, meant === null ? `Valid values: ${choices.join(', ')}.` : `Did you mean ${meant}?`);
+		const suggestion = suggestClosestMatch(value, choices);
+		return fail('usage', `Invalid value "${value}" for --${name}.`, suggestion === null ? `Valid values: ${choices.join(', ')}.` : `Did you mean ${suggestion}?`);
 	}
 
 	if (kind === 'duration' && parseDuration(value) === null) {
@@ -161,24 +161,24 @@ const checkValue = ({name, kind, choices}: Flag, value: string, help: string): F
 	return kind === 'size' && parseSize(value) === null ? fail('usage', `Invalid size "${value}" for --${name}.`, 'Use a size such as 64MiB or 500k, or a positive number of bytes.') : null;
 };
 
-const flagValues = (valuesOf: (name: string) => readonly string[], known: readonly Flag[]): FlagValues => {
-	const kindOf = (name: string): Flag['kind'] | undefined => known.find(flag => flag.name === name)?.kind;
+const createFlagValues = (getValues: (name: string) => readonly string[], knownFlags: readonly Flag[]): FlagValues => {
+	const getKind = (name: string): Flag['kind'] | undefined => knownFlags.find(flag => flag.name === name)?.kind;
 	const read = (name: string, ...kinds: ReadonlyArray<Flag['kind'] | undefined>): readonly string[] => {
-		if (!kinds.includes(kindOf(name))) {
+		if (!kinds.includes(getKind(name))) {
 			throw new Error(`The command reads --${name}, which it does not declare as ${kinds.join(' or ')}`);
 		}
 
-		return valuesOf(name);
+		return getValues(name);
 	};
 
 	return {
-		yes: name => read(name, 'yes').at(-1) === 'true',
+		isSet: name => read(name, 'yes').at(-1) === 'true',
 		text: name => read(name, 'text', 'choice').at(-1) ?? null,
 		number(name) {
 			const value = read(name, 'duration', 'size').at(-1);
-			return value === undefined ? null : (kindOf(name) === 'size' ? parseSize : parseDuration)(value);
+			return value === undefined ? null : (getKind(name) === 'size' ? parseSize : parseDuration)(value);
 		},
 		list: name => read(name, 'list'),
-		given: name => valuesOf(name).length > 0,
+		given: name => getValues(name).length > 0,
 	};
 };

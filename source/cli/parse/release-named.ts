@@ -1,14 +1,14 @@
-import {parseRevision, valued} from '../../core/command/flags.ts';
+import {parseRevision, defineValueFlag} from '../../core/command/flags.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import type {Command, Context, Flag} from '../command.ts';
-import {parseRelease, type NamedRelease} from './release-name.ts';
-import {expectWords} from './words.ts';
+import type {Command, CommandContext, Flag} from '../command.ts';
+import {parseReleaseArgument, type ReleaseArgument} from './release-name.ts';
+import {checkArgumentCount} from './words.ts';
 
-export const revisionFlag: Flag = valued('revision N', 'text', 'Revision to use; same as NAME@N');
+export const revisionFlag: Flag = defineValueFlag('revision N', 'text', 'Revision to use; same as NAME@N');
 
 type ReleaseArgumentOptions = {
 	/** Maximum number of positional arguments, including the release. */
-	readonly words?: number;
+	readonly maxPositionals?: number;
 	/**
 	Whether the command uses a revision. A read-only command about the whole release can `ignore` one, with a warning.
 	Actions must not: `uninstall api@3` would remove far more than it appears to.
@@ -17,14 +17,14 @@ type ReleaseArgumentOptions = {
 };
 
 /** Reads the release from the first positional argument, and its revision from `NAME@N` or `--revision N`. */
-export const releaseNamed = (
-	context: Pick<Context, 'words' | 'options' | 'flags' | 'output'>,
+export const resolveReleaseArgument = (
+	context: Pick<CommandContext, 'positionals' | 'options' | 'flags' | 'output'>,
 	command: Pick<Command, 'name' | 'usage'>,
-	{words = 1, revisions = false}: ReleaseArgumentOptions = {},
-): Result<NamedRelease> => {
+	{maxPositionals = 1, revisions = false}: ReleaseArgumentOptions = {},
+): Result<ReleaseArgument> => {
 	const {flags, options, output} = context;
-	const named = expectWords(context.words, 1, words, command);
-	const release = named.ok ? parseRelease(named.value[0]!, {namespace: options.namespace, revisions: true}) : named;
+	const positionals = checkArgumentCount(context.positionals, 1, maxPositionals, command);
+	const release = positionals.ok ? parseReleaseArgument(positionals.value[0]!, {namespace: options.namespace, revisions: true}) : positionals;
 	if (!release.ok) {
 		return release;
 	}

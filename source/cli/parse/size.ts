@@ -1,4 +1,4 @@
-const units: Readonly<Record<string, number>> = {
+const bytesPerUnit: Readonly<Record<string, number>> = {
 	'': 1,
 	k: 1000,
 	m: 1000 ** 2,
@@ -11,6 +11,6 @@ const units: Readonly<Record<string, number>> = {
 /** Parses a size such as `64MiB`, `64Mi`, `500k` or `67108864` into bytes. Returns null for zero or invalid input. */
 export const parseSize = (text: string): number | null => {
 	const {amount, unit = ''} = /^(?<amount>\d+)(?<unit>[gkm]i?)?b?$/iv.exec(text)?.groups ?? {};
-	const bytes = Number(amount) * (units[unit.toLowerCase()] ?? NaN);
+	const bytes = Number(amount) * (bytesPerUnit[unit.toLowerCase()] ?? NaN);
 	return Number.isSafeInteger(bytes) && bytes > 0 ? bytes : null;
 };

@@ -1,31 +1,31 @@
-import type {HelmFound} from '../helm/found.ts';
-import {builtIn, type PolicyValues} from '../policy/policy.ts';
-import {goDuration} from '../text/go-duration.ts';
-import {isReleaseName} from './valid-name.ts';
+import type {HelmBinary} from '../helm/found.ts';
+import {defaultPolicyValues, type PolicyValues} from '../policy/policy.ts';
+import {formatGoDuration} from '../text/go-duration.ts';
+import {isValidReleaseName} from './valid-name.ts';
 
-export const hasControl = (text: string): boolean => /\p{Control}/v.test(text);
+export const hasControlCharacters = (text: string): boolean => /\p{Control}/v.test(text);
 
-const plain = /^[\w%+,\-.\/:@]+$/v;
+const shellSafePattern = /^[\w%+,\-.\/:@]+$/v;
 
-const quote = (text: string): string => plain.test(text) ? text : `'${text.replaceAll('\'', String.raw`'\''`)}'`;
+const quoteShellArgument = (text: string): string => shellSafePattern.test(text) ? text : `'${text.replaceAll('\'', String.raw`'\''`)}'`;
 
 /**
  * Formats arguments as one POSIX shell line, quoting only where needed. In `--name=value`, only the value is quoted.
  * Throws on control characters, because callers must validate names first.
  */
 export const quoteCommand = (command: readonly string[]): string => command.map(argument => {
-	if (hasControl(argument)) {
+	if (hasControlCharacters(argument)) {
 		throw new TypeError('A command cannot contain control characters');
 	}
 
 	const value = /^(?<name>--[a-z][\-a-z]*=)(?<value>.*)$/v.exec(argument)?.groups;
-	return value === undefined ? quote(argument) : value['name']! + (value['value'] === '' ? '' : quote(value['value']!));
+	return value === undefined ? quoteShellArgument(argument) : value['name']! + (value['value'] === '' ? '' : quoteShellArgument(value['value']!));
 }).join(' ');
 
 /** The release and cluster that a Helm command operates on. */
 export type CommandTarget = {
 	/** Null if Helm was not found. The command then uses `helm` with flags that both Helm 3 and 4 accept. */
-	readonly helm: HelmFound | null;
+	readonly helm: HelmBinary | null;
 	readonly release: string;
 	readonly namespace: string;
 	/** Null for in-cluster connections. */
@@ -34,29 +34,29 @@ export type CommandTarget = {
 	readonly flags: readonly string[];
 };
 
-const isNamespace = (name: string): boolean => name.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(name);
+const isValidNamespaceName = (name: string): boolean => name.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(name);
 
 /**
  * Returns the reason these names cannot be used in a command, or null if they are valid.
  * Names from a cluster or file are untrusted. Valid release and namespace names contain nothing that a shell or flag
  * parser could misread. A context name can be any single line.
  */
-export const whyNoCommand = ({release, namespace, context}: Pick<CommandTarget, 'release' | 'namespace' | 'context'>): string | null => {
-	if (!isReleaseName(release)) {
+export const validateCommandTarget = ({release, namespace, context}: Pick<CommandTarget, 'release' | 'namespace' | 'context'>): string | null => {
+	if (!isValidReleaseName(release)) {
 		return 'the release name is not valid for Helm';
 	}
 
-	if (!isNamespace(namespace)) {
+	if (!isValidNamespaceName(namespace)) {
 		return 'the namespace name is invalid';
 	}
 
-	return context !== null && (context === '' || hasControl(context)) ? 'the context name is empty or contains control characters' : null;
+	return context !== null && (context === '' || hasControlCharacters(context)) ? 'the context name is empty or contains control characters' : null;
 };
 
 /** Uses the `--name=value` form so that a value read from the cluster can never be parsed as a flag. */
-const begin = ({helm, release, namespace, context, flags}: CommandTarget, verb: string, argument: readonly string[]): string[] => [
+const buildBaseHelmCommand = ({helm, release, namespace, context, flags}: CommandTarget, subcommand: string, argument: readonly string[]): string[] => [
 	helm?.path ?? 'helm',
-	verb,
+	subcommand,
 	release,
 	...argument,
 	...context === null ? [] : [`--kube-context=${context}`],
@@ -64,18 +64,18 @@ const begin = ({helm, release, namespace, context, flags}: CommandTarget, verb: 
 	...flags.filter(flag => !flag.startsWith('--kube-context=') && !flag.startsWith('--namespace=')),
 ];
 
-export const timeoutFlag = ({timeout}: Pick<PolicyValues, 'timeout'>): string => `--timeout=${goDuration(timeout)}`;
+export const buildTimeoutFlag = ({timeout}: Pick<PolicyValues, 'timeout'>): string => `--timeout=${formatGoDuration(timeout)}`;
 
 /**
  * Only Helm 4 accepts a strategy name. Both versions accept a bare `--wait`, so it is used if Helm was not found
  * (verified on 3.22.0 and 4.3.1). Both wait only for hooks by default.
  */
-export const waitFlags = (helm: HelmFound | null, {wait, waitForJobs}: Pick<PolicyValues, 'wait' | 'waitForJobs'>): readonly string[] => [
+export const buildWaitFlags = (helm: HelmBinary | null, {wait, waitForJobs}: Pick<PolicyValues, 'wait' | 'waitForJobs'>): readonly string[] => [
 	...wait === 'hookOnly' ? [] : [(helm?.major ?? 0) >= 4 ? `--wait=${wait}` : '--wait'],
 	...waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : [],
 ];
 
-type RollbackCommand = CommandTarget & {
+type HelmRollbackOptions = CommandTarget & {
 	readonly to: number;
 	/** Defaults to the built-in settings. */
 	readonly policy?: PolicyValues;
@@ -87,17 +87,17 @@ type RollbackCommand = CommandTarget & {
  * target (verified on 3.22.0 and 4.3.1). The revision is always explicit because Helm otherwise picks the previous one,
  * whatever its status.
  */
-export const rollbackCommand = ({policy = builtIn, ...target}: RollbackCommand): string[] => [
-	...begin(target, 'rollback', [String(target.to)]),
+export const buildHelmRollbackCommand = ({policy = defaultPolicyValues, ...target}: HelmRollbackOptions): string[] => [
+	...buildBaseHelmCommand(target, 'rollback', [String(target.to)]),
 	`--history-max=${policy.historyMax}`,
-	...waitFlags(target.helm, policy),
-	timeoutFlag(policy),
+	...buildWaitFlags(target.helm, policy),
+	buildTimeoutFlag(policy),
 	...policy.noHooks ? ['--no-hooks'] : [],
 	...policy.cleanupOnFail ? ['--cleanup-on-fail'] : [],
 	...policy.forceConflicts ? ['--force-conflicts'] : [],
 ];
 
-type UninstallCommand = CommandTarget & {
+type HelmUninstallOptions = CommandTarget & {
 	readonly policy: Pick<PolicyValues, 'timeout' | 'wait' | 'noHooks'>;
 	readonly keepHistory: boolean;
 };
@@ -106,31 +106,31 @@ type UninstallCommand = CommandTarget & {
  * Does not wait by default: if the wait times out, Helm deletes the release records and leaves the resources behind
  * (verified on Helm 3 and 4).
  */
-export const uninstallCommand = ({policy, keepHistory, ...target}: UninstallCommand): string[] => [
-	...begin(target, 'uninstall', []),
+export const buildHelmUninstallCommand = ({policy, keepHistory, ...target}: HelmUninstallOptions): string[] => [
+	...buildBaseHelmCommand(target, 'uninstall', []),
 	...policy.noHooks ? ['--no-hooks'] : [],
 	...keepHistory ? ['--keep-history'] : [],
-	...waitFlags(target.helm, {...policy, waitForJobs: false}),
-	timeoutFlag(policy),
+	...buildWaitFlags(target.helm, {...policy, waitForJobs: false}),
+	buildTimeoutFlag(policy),
 ];
 
 /** The release that a suggested `helm-triage` command operates on. */
-export type OwnCommand = Pick<CommandTarget, 'release' | 'namespace'> & {
+export type TriageCommandTarget = Pick<CommandTarget, 'release' | 'namespace'> & {
 	/** Flags that select the cluster or input files, excluding the namespace. */
-	readonly ownFlags: readonly string[];
+	readonly connectionFlags: readonly string[];
 };
 
 /** Returns the reason these names cannot be used in a `helm-triage` command, or null if they are valid. */
-export const whyNoOwnCommand = ({release, namespace, ownFlags}: OwnCommand): string | null => whyNoCommand({release, namespace, context: null})
-	?? (ownFlags.some(flag => hasControl(flag)) ? 'a connection flag contains control characters' : null);
+export const validateTriageCommandTarget = ({release, namespace, connectionFlags}: TriageCommandTarget): string | null => validateCommandTarget({release, namespace, context: null})
+	?? (connectionFlags.some(flag => hasControlCharacters(flag)) ? 'a connection flag contains control characters' : null);
 
 /** Builds the command that saves a revision's user-supplied values to a file that only the user can read. */
-export const recoverCommand = ({release, namespace, revision, ownFlags}: OwnCommand & {readonly revision: number}): string[] => ['helm-triage', 'show', `${release}@${revision}`, 'values', `--recover=values-${revision}.yaml`, ...ownFlags, `--namespace=${namespace}`];
+export const buildRecoverValuesCommand = ({release, namespace, revision, connectionFlags}: TriageCommandTarget & {readonly revision: number}): string[] => ['helm-triage', 'show', `${release}@${revision}`, 'values', `--recover=values-${revision}.yaml`, ...connectionFlags, `--namespace=${namespace}`];
 
-export const unlockCommand = ({release, namespace, way, ownFlags}: OwnCommand & {readonly way: string}): string[] => ['helm-triage', 'unlock', release, `--to=${way}`, ...ownFlags, `--namespace=${namespace}`];
+export const buildUnlockCommand = ({release, namespace, strategy, connectionFlags}: TriageCommandTarget & {readonly strategy: string}): string[] => ['helm-triage', 'unlock', release, `--to=${strategy}`, ...connectionFlags, `--namespace=${namespace}`];
 
-export const repairCommand = ({release, namespace, fix, more, ownFlags}: OwnCommand & {readonly fix: string; readonly more: readonly string[]}): string[] => ['helm-triage', 'repair', release, `--fix=${fix}`, ...more, ...ownFlags, `--namespace=${namespace}`];
+export const buildRepairCommand = ({release, namespace, fix, more: extraArguments, connectionFlags}: TriageCommandTarget & {readonly fix: string; readonly more: readonly string[]}): string[] => ['helm-triage', 'repair', release, `--fix=${fix}`, ...extraArguments, ...connectionFlags, `--namespace=${namespace}`];
 
-export const takeAwayCommand = ({release, namespace, more, ownFlags}: OwnCommand & {readonly more: readonly string[]}): string[] => ['helm-triage', 'uninstall', release, ...more, ...ownFlags, `--namespace=${namespace}`];
+export const buildTriageUninstallCommand = ({release, namespace, more: extraArguments, connectionFlags}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => ['helm-triage', 'uninstall', release, ...extraArguments, ...connectionFlags, `--namespace=${namespace}`];
 
-export const adoptCommand = ({release, namespace, more, ownFlags}: OwnCommand & {readonly more: readonly string[]}): string[] => ['helm-triage', 'adopt', release, ...more, ...ownFlags, `--namespace=${namespace}`];
+export const buildAdoptCommand = ({release, namespace, more: extraArguments, connectionFlags}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => ['helm-triage', 'adopt', release, ...extraArguments, ...connectionFlags, `--namespace=${namespace}`];

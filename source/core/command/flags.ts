@@ -22,7 +22,7 @@ export type Flag = {
 /** Parsed command-line flags. The accessors throw for a flag that the command does not declare. */
 export type FlagValues = {
 	/** Returns true if a boolean flag was passed without `=false`. */
-	readonly yes: (name: string) => boolean;
+	readonly isSet: (name: string) => boolean;
 	/** Returns the last value of a `text` or `choice` flag, or null if it was not passed. */
 	readonly text: (name: string) => string | null;
 	/** Returns a `duration` in seconds or a `size` in bytes, or null if it was not passed. */
@@ -32,26 +32,26 @@ export type FlagValues = {
 	readonly given: (name: string) => boolean;
 };
 
-export const yes = (name: string, summary: string, short: string | null = null): Flag => ({
+export const defineBooleanFlag = (name: string, summary: string, short: string | null = null): Flag => ({
 	name, short, kind: 'yes', value: null, choices: [], bare: null, summary,
 });
 
 /** `usage` is the flag name followed by its placeholder, such as `namespace NAME`. */
-export const valued = (shape: `${string} ${string}`, kind: 'text' | 'duration' | 'size' | 'list', summary: string, short: string | null = null): Flag => {
-	const [name, value] = shape.split(' ') as [string, string];
+export const defineValueFlag = (usage: `${string} ${string}`, kind: 'text' | 'duration' | 'size' | 'list', summary: string, short: string | null = null): Flag => {
+	const [name, value] = usage.split(' ') as [string, string];
 	return {
 		name, short, kind, value, choices: [], bare: null, summary,
 	};
 };
 
-export const choice = (name: string, choices: readonly string[], summary: string, short: string | null = null): Flag => ({
+export const defineChoiceFlag = (name: string, choices: readonly string[], summary: string, short: string | null = null): Flag => ({
 	name, short, kind: 'choice', value: choices.join('|'), choices, bare: null, summary,
 });
 
 /** Defines a choice flag whose value can be omitted, as in `--wait` and `--wait=legacy`. */
-export const optionalChoice = (name: string, choices: readonly string[], bare: string, summary: string): Flag => ({...choice(name, choices, summary), bare});
+export const defineOptionalChoiceFlag = (name: string, choices: readonly string[], impliedValue: string, summary: string): Flag => ({...defineChoiceFlag(name, choices, summary), bare: impliedValue});
 
 /** Errors: `usage` if the text is not a positive integer. */
-export const parseRevision = (word: string): Result<number> => /^[1-9]\d{0,9}$/v.test(word)
-	? ok(Number(word))
-	: fail('usage', `"${word}" is not a valid revision.`, 'Revisions are positive integers. Run `helm-triage history NAME` to list them.');
+export const parseRevision = (text: string): Result<number> => /^[1-9]\d{0,9}$/v.test(text)
+	? ok(Number(text))
+	: fail('usage', `"${text}" is not a valid revision.`, 'Revisions are positive integers. Run `helm-triage history NAME` to list them.');

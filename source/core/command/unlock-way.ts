@@ -1,2 +1,2 @@
 /** Unlock strategies that only change release records. `aside` backs up and deletes the pending record. */
-export type UnlockWay = 'failed' | 'deployed' | 'aside';
+export type UnlockStrategy = 'failed' | 'deployed' | 'aside';

@@ -4,51 +4,51 @@
  * Nodes without outgoing edges are removed repeatedly, after which every remaining path leads to a cycle. This keeps
  * the running time linear.
  */
-export const circles = (graph: ReadonlyMap<string, readonly string[]>): ReadonlyArray<readonly string[]> => {
-	const before = new Map<string, string[]>(graph.keys().map(name => [name, []]));
-	const open = new Map<string, number>();
-	for (const [name, nexts] of graph) {
-		const known = new Set(nexts.filter(next => graph.has(next)));
-		open.set(name, known.size);
-		for (const next of known) {
-			before.get(next)!.push(name);
+export const findGraphCycles = (graph: ReadonlyMap<string, readonly string[]>): ReadonlyArray<readonly string[]> => {
+	const predecessors = new Map<string, string[]>(graph.keys().map(name => [name, []]));
+	const outDegrees = new Map<string, number>();
+	for (const [name, successors] of graph) {
+		const knownSuccessors = new Set(successors.filter(next => graph.has(next)));
+		outDegrees.set(name, knownSuccessors.size);
+		for (const next of knownSuccessors) {
+			predecessors.get(next)!.push(name);
 		}
 	}
 
-	const isFree = (name: string): boolean => open.get(name) === 0;
-	const free = open.keys().filter(name => isFree(name)).toArray();
-	for (let name = free.pop(); name !== undefined; name = free.pop()) {
-		open.delete(name);
-		const own = before.get(name)!;
-		for (const earlier of own) {
-			open.set(earlier, open.get(earlier)! - 1);
+	const isLeaf = (name: string): boolean => outDegrees.get(name) === 0;
+	const leaves = outDegrees.keys().filter(name => isLeaf(name)).toArray();
+	for (let name = leaves.pop(); name !== undefined; name = leaves.pop()) {
+		outDegrees.delete(name);
+		const leafPredecessors = predecessors.get(name)!;
+		for (const predecessor of leafPredecessors) {
+			outDegrees.set(predecessor, outDegrees.get(predecessor)! - 1);
 		}
 
-		free.push(...own.filter(earlier => isFree(earlier)));
+		leaves.push(...leafPredecessors.filter(predecessor => isLeaf(predecessor)));
 	}
 
 	const seen = new Set<string>();
-	const follow = (start: string): readonly string[] => {
-		const way = new Set<string>();
+	const findCycleFrom = (start: string): readonly string[] => {
+		const path = new Set<string>();
 		let name = start;
 		while (!seen.has(name)) {
 			seen.add(name);
-			way.add(name);
-			name = graph.get(name)!.find(next => open.has(next))!;
+			path.add(name);
+			name = graph.get(name)!.find(next => outDegrees.has(next))!;
 		}
 
-		const names = [...way];
-		return way.has(name) ? [...names.slice(names.indexOf(name)), name] : [];
+		const names = [...path];
+		return path.has(name) ? [...names.slice(names.indexOf(name)), name] : [];
 	};
 
-	return open.keys().map(start => follow(start)).filter(way => way.length > 0).toArray();
+	return outDegrees.keys().map(start => findCycleFrom(start)).filter(path => path.length > 0).toArray();
 };
 
 /** Longer cycles are abbreviated in the middle. */
-const mostNames = 8;
+const maxListedCycleNodes = 8;
 
 /** Formats a cycle as `a inherits b, which inherits a`. */
-export const circleInWords = (circle: readonly string[], verb: string): string => {
-	const [first, ...rest] = circle.length > mostNames ? [...circle.slice(0, mostNames / 2), '…', ...circle.slice(-2)] : circle;
+export const formatGraphCycle = (cycle: readonly string[], verb: string): string => {
+	const [first, ...rest] = cycle.length > maxListedCycleNodes ? [...cycle.slice(0, maxListedCycleNodes / 2), '…', ...cycle.slice(-2)] : cycle;
 	return `${first!} ${verb} ${rest.join(`, which ${verb} `)}`;
 };

@@ -1,29 +1,29 @@
 import {noDependencies} from '../group/dependencies.ts';
-import {builtInProtection} from '../plan/protected.ts';
-import {noTree, type PolicyTree, type ReleasePolicies} from '../policy/types.ts';
-import {readShape} from './read.ts';
+import {defaultProtection} from '../plan/protected.ts';
+import {emptyPolicyTree, type PolicyTree, type ReleasePolicies} from '../policy/types.ts';
+import {readConfigSection} from './read.ts';
 import {readDependencies} from './sections/dependencies.ts';
-import {readDrift} from './sections/drift.ts';
-import {checkNames, checkWaits, nonePolicies, noneReleases, readPolicies, readReleases, type ReadPolicies, type ReadReleases} from './sections/policies.ts';
-import {readProtected} from './sections/protected.ts';
-import {readRelease} from './sections/release.ts';
-import {readRunbook} from './sections/runbook.ts';
-import {openSource, type Source} from './source.ts';
-import {noConfig, type Config, type ConfigFault} from './types.ts';
+import {readDriftSection} from './sections/drift.ts';
+import {validatePolicyReferences, validateWaitSettings, emptyPoliciesSection, emptyReleasesSection, readPoliciesSection, readReleasesSection, type ParsedPoliciesSection, type ParsedReleasesSection} from './sections/policies.ts';
+import {readProtectedSection} from './sections/protected.ts';
+import {readReleaseDefaults} from './sections/release.ts';
+import {readRunbookSection} from './sections/runbook.ts';
+import {createConfigSource, type ConfigSource} from './source.ts';
+import {defaultConfig, type Config, type ConfigError} from './types.ts';
 
 /** The parsed config, or all validation errors in file order. */
-type ParsedConfig = {readonly ok: true; readonly value: Config} | {readonly ok: false; readonly faults: readonly ConfigFault[]};
+type ParsedConfig = {readonly ok: true; readonly value: Config} | {readonly ok: false; readonly faults: readonly ConfigError[]};
 
-type FoundPolicies = {readonly release: PolicyTree | null; readonly policies: ReadPolicies | null; readonly releases: ReadReleases | null};
+type ParsedPolicySections = {readonly release: PolicyTree | null; readonly policies: ParsedPoliciesSection | null; readonly releases: ParsedReleasesSection | null};
 
 /** Combines the `release`, `policies` and `releases` sections and validates them against each other. */
-const policiesOf = (file: string, found: FoundPolicies | null, source: Source): ReleasePolicies => {
-	const [named, chosen] = [found?.policies ?? nonePolicies, found?.releases ?? noneReleases];
-	checkNames(named, chosen, source);
+const buildReleasePolicies = (file: string, sections: ParsedPolicySections | null, source: ConfigSource): ReleasePolicies => {
+	const [policiesSection, releasesSection] = [sections?.policies ?? emptyPoliciesSection, sections?.releases ?? emptyReleasesSection];
+	validatePolicyReferences(policiesSection, releasesSection, source);
 	const policies: ReleasePolicies = {
-		file, defaults: found?.release ?? noTree, named: named.named, entries: chosen.entries,
+		file, defaults: sections?.release ?? emptyPolicyTree, named: policiesSection.named, entries: releasesSection.entries,
 	};
-	checkWaits(policies, source);
+	validateWaitSettings(policies, source);
 	return policies;
 };
 
@@ -32,23 +32,23 @@ const policiesOf = (file: string, found: FoundPolicies | null, source: Source): 
  * Validation is strict: unknown, misplaced or duplicate keys, wrong types and missing values are all errors. A file
  * that is empty or has only comments yields the defaults.
  */
-export const parseConfig = (text: string, {file, rows}: {readonly file: string; readonly rows: readonly string[]}): ParsedConfig => {
-	const source = openSource(text, rows);
+export const parseConfig = (text: string, {file, rows: ruleIds}: {readonly file: string; readonly rows: readonly string[]}): ParsedConfig => {
+	const source = createConfigSource(text, ruleIds);
 	const {root, isYaml} = source;
 	if (root.node === null) {
-		return isYaml ? {ok: true, value: {...noConfig, file}} : {ok: false, faults: source.faults()};
+		return isYaml ? {ok: true, value: {...defaultConfig, file}} : {ok: false, faults: source.faults()};
 	}
 
-	const found = readShape(root, source, '', {
-		drift: readDrift,
-		runbook: readRunbook,
-		protected: readProtected,
-		release: readRelease,
-		policies: readPolicies,
-		releases: readReleases,
+	const sections = readConfigSection(root, source, '', {
+		drift: readDriftSection,
+		runbook: readRunbookSection,
+		protected: readProtectedSection,
+		release: readReleaseDefaults,
+		policies: readPoliciesSection,
+		releases: readReleasesSection,
 		dependencies: readDependencies,
 	});
-	const policies = policiesOf(file, found, source);
+	const policies = buildReleasePolicies(file, sections, source);
 	const faults = source.faults();
 	return faults.length > 0
 		? {ok: false, faults}
@@ -56,11 +56,11 @@ export const parseConfig = (text: string, {file, rows}: {readonly file: string; 
 			ok: true,
 			value: {
 				file,
-				ignore: {file, rules: found?.drift ?? []},
-				runbook: found?.runbook ?? new Map(),
-				protection: found?.protected ?? builtInProtection,
+				ignore: {file, rules: sections?.drift ?? []},
+				runbook: sections?.runbook ?? new Map(),
+				protection: sections?.protected ?? defaultProtection,
 				policies,
-				dependencies: found?.dependencies ?? noDependencies,
+				dependencies: sections?.dependencies ?? noDependencies,
 			},
 		};
 };

@@ -1,41 +1,41 @@
 import {isScalar} from 'yaml';
-import {joinAnd} from '../ledger/words.ts';
+import {joinWithAnd} from '../ledger/words.ts';
 import {parseDuration} from '../text/parse-duration.ts';
-import {suggest} from '../text/suggest.ts';
-import {wrongKind, type Reader} from './read.ts';
-import type {Source, Spot} from './source.ts';
+import {suggestClosestMatch} from '../text/suggest.ts';
+import {reportWrongType, type ConfigReader} from './read.ts';
+import type {ConfigSource, ConfigField} from './source.ts';
 
 /** Returns undefined if the node is empty or is not a scalar. */
-const scalarAt = ({node}: Spot, {resolved}: Source): unknown => {
+const getScalarValue = ({node}: ConfigField, {resolved}: ConfigSource): unknown => {
 	const found = resolved(node);
 	return isScalar(found) ? found.value ?? undefined : undefined;
 };
 
 /** In YAML 1.2, `yes`, `no`, `on` and `off` are strings, not booleans. */
-export const readSwitch: Reader<boolean> = (spot, source) => {
-	const value = scalarAt(spot, source);
-	return typeof value === 'boolean' ? value : wrongKind(spot, source.resolved(spot.node), 'true or false', source);
+export const readConfigBoolean: ConfigReader<boolean> = (field, source) => {
+	const value = getScalarValue(field, source);
+	return typeof value === 'boolean' ? value : reportWrongType(field, source.resolved(field.node), 'true or false', source);
 };
 
-export const readCount: Reader<number> = (spot, source) => {
-	const value = scalarAt(spot, source);
+export const readConfigCount: ConfigReader<number> = (field, source) => {
+	const value = getScalarValue(field, source);
 	if (typeof value !== 'number') {
-		return wrongKind(spot, source.resolved(spot.node), 'a number', source);
+		return reportWrongType(field, source.resolved(field.node), 'a number', source);
 	}
 
 	// The upper bound matches that of the command-line flag.
 	return Number.isSafeInteger(value) && value >= 0 && value <= 999_999
 		? value
-		: source.fault(spot.at, `${spot.name} is ${value}; expected an integer from 0 to 999999`);
+		: source.fault(field.at, `${field.name} is ${value}; expected an integer from 0 to 999999`);
 };
 
-const asDuration = 'a duration with units, such as 90s, 5m or 1h30m';
+const expectedDurationFormat = 'a duration with units, such as 90s, 5m or 1h30m';
 
 /** Reads a Go duration and returns seconds. As in Go, only 0 may omit the unit. */
-export const readDuration: Reader<number> = (spot, source) => {
-	const value = scalarAt(spot, source);
+export const readConfigDuration: ConfigReader<number> = (field, source) => {
+	const value = getScalarValue(field, source);
 	if (typeof value !== 'string' && typeof value !== 'number') {
-		return wrongKind(spot, source.resolved(spot.node), asDuration, source);
+		return reportWrongType(field, source.resolved(field.node), expectedDurationFormat, source);
 	}
 
 	const text = String(value);
@@ -45,22 +45,22 @@ export const readDuration: Reader<number> = (spot, source) => {
 	}
 
 	return text.startsWith('-')
-		? source.fault(spot.at, `${spot.name} is ${text}, which is negative; expected ${asDuration}`)
-		: source.fault(spot.at, `${spot.name} is ${typeof value === 'number' ? `the number ${text}` : JSON.stringify(text)}; expected ${asDuration}`);
+		? source.fault(field.at, `${field.name} is ${text}, which is negative; expected ${expectedDurationFormat}`)
+		: source.fault(field.at, `${field.name} is ${typeof value === 'number' ? `the number ${text}` : JSON.stringify(text)}; expected ${expectedDurationFormat}`);
 };
 
-export const readChoice = <T extends string>(choices: readonly T[]): Reader<T> => (spot, source) => {
-	const value = scalarAt(spot, source);
+export const createEnumReader = <T extends string>(choices: readonly T[]): ConfigReader<T> => (field, source) => {
+	const value = getScalarValue(field, source);
 	const found = choices.find(choice => choice === value);
 	if (found !== undefined) {
 		return found;
 	}
 
-	const wanted = `one of ${joinAnd(choices)}`;
+	const expected = `one of ${joinWithAnd(choices)}`;
 	if (typeof value !== 'string') {
-		return wrongKind(spot, source.resolved(spot.node), wanted, source);
+		return reportWrongType(field, source.resolved(field.node), expected, source);
 	}
 
-	const meant = suggest(value, choices);
-	return source.fault(spot.at, `${spot.name} is ${JSON.stringify(value)}; expected ${wanted}${meant === null ? '' : `. Did you mean ${meant}?`}`);
+	const suggestion = suggestClosestMatch(value, choices);
+	return source.fault(field.at, `${field.name} is ${JSON.stringify(value)}; expected ${expected}${suggestion === null ? '' : `. Did you mean ${suggestion}?`}`);
 };

@@ -1,47 +1,47 @@
 import {isMap, isScalar, isSeq, type Node} from 'yaml';
-import {joinAnd} from '../ledger/words.ts';
-import {suggest} from '../text/suggest.ts';
-import {homesOf, shapes, type KeyOf, type Shape} from './shapes.ts';
-import {inWordsOf, isSilent, type Source, type Spot} from './source.ts';
+import {joinWithAnd} from '../ledger/words.ts';
+import {suggestClosestMatch} from '../text/suggest.ts';
+import {findSectionsForKey, configKeysBySection, type ConfigSectionKey, type ConfigSectionPath} from './shapes.ts';
+import {describeYamlNode, isEmptyYamlNode, type ConfigSource, type ConfigField} from './source.ts';
 
 /** Reads one config field. If it is invalid, records the error in `source` and returns null. */
-export type Reader<T> = (spot: Spot, source: Source) => T | null;
+export type ConfigReader<T> = (field: ConfigField, source: ConfigSource) => T | null;
 
-type Entry = {readonly key: string; readonly keyAt: number; readonly value: Spot};
+type ConfigMappingEntry = {readonly key: string; readonly keyAt: number; readonly value: ConfigField};
 
-const nameOf = ({name}: Spot): string => name === '' ? 'the file' : name;
+const formatConfigFieldName = ({name}: ConfigField): string => name === '' ? 'the file' : name;
 
-export const wrongKind = (spot: Spot, node: Node | null, wanted: string, {fault}: Source): null => fault(
-	spot.at,
+export const reportWrongType = (field: ConfigField, node: Node | null, expected: string, {fault: reportError}: ConfigSource): null => reportError(
+	field.at,
 	node === null || (isScalar(node) && node.value === null)
-		? `${nameOf(spot)} has no value; set it to ${wanted}, or remove the key`
-		: `${nameOf(spot)} is ${inWordsOf(node)}; expected ${wanted}`,
+		? `${formatConfigFieldName(field)} has no value; set it to ${expected}, or remove the key`
+		: `${formatConfigFieldName(field)} is ${describeYamlNode(node)}; expected ${expected}`,
 );
 
 /** An empty value has no position of its own, so the fallback (the offset of its key) is used. */
-const startOf = (node: Node | null, otherwise: number): number => isSilent(node) ? otherwise : node?.range?.[0] ?? otherwise;
+const getNodeOffset = (node: Node | null, fallback: number): number => isEmptyYamlNode(node) ? fallback : node?.range?.[0] ?? fallback;
 
 /** Reports and skips duplicate and non-string keys. Returns null if the node is not a mapping. */
-export const readEntries = (spot: Spot, source: Source): readonly Entry[] | null => {
-	const node = source.resolved(spot.node);
+export const readConfigEntries = (field: ConfigField, source: ConfigSource): readonly ConfigMappingEntry[] | null => {
+	const node = source.resolved(field.node);
 	if (!isMap<Node, Node | null>(node)) {
-		return wrongKind(spot, node, 'a mapping', source);
+		return reportWrongType(field, node, 'a mapping', source);
 	}
 
-	const entries = new Map<string, Entry>();
+	const entries = new Map<string, ConfigMappingEntry>();
 	for (const {key: keyNode, value} of node.items) {
-		const keyAt = startOf(keyNode, spot.at);
+		const keyAt = getNodeOffset(keyNode, field.at);
 		const key = isScalar(keyNode) ? keyNode.value : null;
 		if (typeof key !== 'string') {
-			source.fault(keyAt, `a key in ${nameOf(spot)} is ${inWordsOf(keyNode)}; keys must be strings`);
+			source.fault(keyAt, `a key in ${formatConfigFieldName(field)} is ${describeYamlNode(keyNode)}; keys must be strings`);
 			continue;
 		}
 
 		const first = entries.get(key);
 		if (first === undefined) {
-			entries.set(key, {key, keyAt, value: {node: value, at: startOf(value, keyAt), name: spot.name === '' ? key : `${spot.name}.${key}`}});
+			entries.set(key, {key, keyAt, value: {node: value, at: getNodeOffset(value, keyAt), name: field.name === '' ? key : `${field.name}.${key}`}});
 		} else {
-			source.fault(keyAt, `duplicate key ${key} in ${nameOf(spot)}; first defined on line ${source.lineAt(first.keyAt)}`);
+			source.fault(keyAt, `duplicate key ${key} in ${formatConfigFieldName(field)}; first defined on line ${source.lineAt(first.keyAt)}`);
 		}
 	}
 
@@ -49,79 +49,79 @@ export const readEntries = (spot: Spot, source: Source): readonly Entry[] | null
 };
 
 /** The documentation writes keys such as `wait.jobs`, which must be nested mappings in the file. */
-const nested = (key: string, allowed: readonly string[]): string | null => {
+const suggestNestedKey = (key: string, allowed: readonly string[]): string | null => {
 	const [first, ...rest] = key.split('.');
 	return rest.length > 0 && !rest.includes('') && allowed.includes(first!) ? `${first!}: ${rest.map(part => `{${part}: `).join('')}…${'}'.repeat(rest.length)}` : null;
 };
 
-const unknownKey = (key: string, spot: Spot, allowed: readonly string[]): string => {
-	const said = `unknown key ${JSON.stringify(key)} in ${nameOf(spot)}; allowed keys: ${joinAnd(allowed)}`;
-	const mapping = nested(key, allowed);
+const describeUnknownKey = (key: string, field: ConfigField, allowed: readonly string[]): string => {
+	const message = `unknown key ${JSON.stringify(key)} in ${formatConfigFieldName(field)}; allowed keys: ${joinWithAnd(allowed)}`;
+	const mapping = suggestNestedKey(key, allowed);
 	if (mapping !== null) {
-		return `${said}. Write it as ${mapping}`;
+		return `${message}. Write it as ${mapping}`;
 	}
 
-	const homes = homesOf(key, spot.name);
-	const meant = suggest(key, allowed);
+	const validSections = findSectionsForKey(key, field.name);
+	const suggestion = suggestClosestMatch(key, allowed);
 	const hints = [
-		...meant === null ? [] : [`Did you mean ${meant}?`],
-		...homes.length === 0 ? [] : [`${meant === null ? 'It' : key} is valid in ${joinAnd(homes)}`],
+		...suggestion === null ? [] : [`Did you mean ${suggestion}?`],
+		...validSections.length === 0 ? [] : [`${suggestion === null ? 'It' : key} is valid in ${joinWithAnd(validSections)}`],
 	];
-	return hints.length === 0 ? said : `${said}. ${hints.join(' ')}`;
+	return hints.length === 0 ? message : `${message}. ${hints.join(' ')}`;
 };
 
-type Read<T extends Readonly<Record<string, Reader<unknown>>>> = {readonly [K in keyof T]: ReturnType<T[K]> | null};
+type ConfigSectionValues<T extends Readonly<Record<string, ConfigReader<unknown>>>> = {readonly [K in keyof T]: ReturnType<T[K]> | null};
 
 /**
  * Reads a mapping with one reader per key. Missing and invalid keys are null. Returns null if the node is not a
  * mapping.
  */
-export const readShape = <S extends Shape, T extends Readonly<Record<KeyOf<S>, Reader<unknown>>>>(spot: Spot, source: Source, shape: S, readers: T): Read<T> | null => {
-	const entries = readEntries(spot, source);
+export const readConfigSection = <S extends ConfigSectionPath, T extends Readonly<Record<ConfigSectionKey<S>, ConfigReader<unknown>>>>(field: ConfigField, source: ConfigSource, section: S, readers: T): ConfigSectionValues<T> | null => {
+	const entries = readConfigEntries(field, source);
 	if (entries === null) {
 		return null;
 	}
 
-	const allowed: readonly string[] = shapes[shape];
+	const allowed: readonly string[] = configKeysBySection[section];
 	for (const {key, keyAt} of entries) {
 		if (!allowed.includes(key)) {
-			source.fault(keyAt, unknownKey(key, spot, allowed));
+			source.fault(keyAt, describeUnknownKey(key, field, allowed));
 		}
 	}
 
 	return Object.fromEntries(allowed.map(name => {
 		const entry = entries.find(({key}) => key === name);
-		return [name, entry === undefined ? null : readers[name as KeyOf<S>](entry.value, source)];
-	})) as Read<T>;
+		return [name, entry === undefined ? null : readers[name as ConfigSectionKey<S>](entry.value, source)];
+	})) as ConfigSectionValues<T>;
 };
 
 /** Invalid items are reported and omitted from the result. */
-export const listOf = <T>(read: Reader<T>): Reader<readonly T[]> => (spot, source) => {
-	const node = source.resolved(spot.node);
+export const createListReader = <T>(readItem: ConfigReader<T>): ConfigReader<readonly T[]> => (field, source) => {
+	const node = source.resolved(field.node);
 	return isSeq<Node | null>(node)
-		? node.items.map((item, index) => read({node: item, at: startOf(item, spot.at), name: `${spot.name}[${index}]`}, source)).filter(item => item !== null)
-		: wrongKind(spot, node, 'a list', source);
+		? node.items.map((item, index) => readItem({node: item, at: getNodeOffset(item, field.at), name: `${field.name}[${index}]`}, source)).filter(item => item !== null)
+		: reportWrongType(field, node, 'a list', source);
 };
 
 /** Accepts any string, even an empty one. Rejects unquoted values that YAML parses as a number, boolean or null. */
-export const readText: Reader<string> = (spot, source) => {
-	const node = source.resolved(spot.node);
+export const readConfigString: ConfigReader<string> = (field, source) => {
+	const node = source.resolved(field.node);
 	const value: unknown = isScalar(node) ? node.value : null;
 	if (typeof value === 'string') {
 		return value;
 	}
 
 	return typeof value === 'number' || typeof value === 'boolean'
-		? source.fault(spot.at, `${nameOf(spot)} is ${inWordsOf(node)}; expected a string, so put it in quotes`)
-		: wrongKind(spot, node, 'a string', source);
+		? source.fault(field.at, `${formatConfigFieldName(field)} is ${describeYamlNode(node)}; expected a string, so put it in quotes`)
+		: reportWrongType(field, node, 'a string', source);
 };
 
-export const readFilled: Reader<string> = (spot, source) => {
-	const text = readText(spot, source);
-	return text?.trim() === '' ? source.fault(spot.at, `${nameOf(spot)} is empty`) : text?.trim() ?? null;
+export const readNonEmptyString: ConfigReader<string> = (field, source) => {
+	const text = readConfigString(field, source);
+	return text?.trim() === '' ? source.fault(field.at, `${formatConfigFieldName(field)} is empty`) : text?.trim() ?? null;
 };
 
-export const readLine: Reader<string> = (spot, source) => {
-	const text = readFilled(spot, source);
-	return text !== null && /[\n\r]/v.test(text) ? source.fault(spot.at, `${nameOf(spot)} must be a single line`) : text;
+export const readSingleLineString: ConfigReader<string> = (field, source) => {
+	const text = readNonEmptyString(field, source);
+	return text !== null && /[\n\r]/v.test(text) ? source.fault(field.at, `${formatConfigFieldName(field)} must be a single line`) : text;
 };

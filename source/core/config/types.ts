@@ -1,7 +1,7 @@
-import {noRules, type IgnoreRules} from '../drift/ignore/ignore-fold.ts';
+import {emptyIgnoreRules, type IgnoreRules} from '../drift/ignore/ignore-fold.ts';
 import {noDependencies, type Dependencies} from '../group/dependencies.ts';
-import {builtInProtection, type Protection} from '../plan/protected.ts';
-import {noPolicies, type ReleasePolicies} from '../policy/types.ts';
+import {defaultProtection, type ProtectionConfig} from '../plan/protected.ts';
+import {emptyReleasePolicies, type ReleasePolicies} from '../policy/types.ts';
 import type {TeamNotes} from '../runbook/team-note.ts';
 
 export type Config = {
@@ -12,21 +12,21 @@ export type Config = {
 	/** The team's notes on runbook rules. */
 	readonly runbook: TeamNotes;
 	/** Contexts and namespaces that require an extra confirmation before any change. */
-	readonly protection: Protection;
+	readonly protection: ProtectionConfig;
 	/** Default and per-release Helm settings, combined by `resolvePolicy`. */
 	readonly policies: ReleasePolicies;
 	/** Dependencies between releases, which determine the order of group actions. */
 	readonly dependencies: Dependencies;
 };
 
-export const noConfig: Config = {
+export const defaultConfig: Config = {
 	file: null,
-	ignore: noRules,
+	ignore: emptyIgnoreRules,
 	runbook: new Map(),
-	protection: builtInProtection,
-	policies: noPolicies,
+	protection: defaultProtection,
+	policies: emptyReleasePolicies,
 	dependencies: noDependencies,
 };
 
 /** Line and column are 1-based. The column counts UTF-16 code units. */
-export type ConfigFault = {readonly line: number; readonly column: number; readonly message: string};
+export type ConfigError = {readonly line: number; readonly column: number; readonly message: string};

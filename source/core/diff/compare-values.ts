@@ -1,39 +1,39 @@
-import {listFormOf, type ListForm, type ProvenLists} from '../drift/merge-keys.ts';
-import type {FieldPath, Segment} from '../drift/path.ts';
+import {getListType, type ListType, type InferredListTypes} from '../drift/merge-keys.ts';
+import type {FieldPath, FieldPathSegment} from '../drift/path.ts';
 import {isList, isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {Place} from '../redact/redacted-whole.ts';
+import type {JsonLookupPath} from '../redact/redacted-whole.ts';
 import {pairItems} from './pair-items.ts';
 import type {DiffChange} from './types.ts';
 
 /** The group and kind used to look up merge keys, or null when comparing release values. */
-export type DiffGround = {readonly group: string; readonly kind: string} | null;
+export type DiffGroupKind = {readonly group: string; readonly kind: string} | null;
 
-type Spot = {readonly path: FieldPath; readonly shape: readonly string[]; readonly before: Place; readonly after: Place};
+type DiffPosition = {readonly path: FieldPath; readonly shape: readonly string[]; readonly before: JsonLookupPath; readonly after: JsonLookupPath};
 
-const nothingProven: ProvenLists = new Map();
+const noInferredListTypes: InferredListTypes = new Map();
 
 /** Moves to a child. If the child is missing on one side, that side's path is an unused placeholder. */
-const into = ({path, shape, before, after}: Spot, segment: Segment, [own, other]: readonly [string | number, string | number]): Spot => ({
+const descend = ({path, shape, before, after}: DiffPosition, segment: FieldPathSegment, [oldSide, newSide]: readonly [string | number, string | number]): DiffPosition => ({
 	path: [...path, segment],
 	shape: [...shape, typeof segment === 'string' ? segment : '[]'],
-	before: [...before, own],
-	after: [...after, other],
+	before: [...before, oldSide],
+	after: [...after, newSide],
 });
 
-const changed = ({path, before: own, after: other}: Spot, before: JsonValue, after: JsonValue): DiffChange => ({
-	path, change: 'changed', before, after, places: {before: own, after: other},
+const createModification = ({path, before: oldSide, after: newSide}: DiffPosition, before: JsonValue, after: JsonValue): DiffChange => ({
+	path, change: 'changed', before, after, locations: {before: oldSide, after: newSide},
 });
 
-const removed = ({path, before: own}: Spot, before: JsonValue): DiffChange => ({
-	path, change: 'removed', before, after: null, places: {before: own, after: null},
+const createRemoval = ({path, before: oldSide}: DiffPosition, before: JsonValue): DiffChange => ({
+	path, change: 'removed', before, after: null, locations: {before: oldSide, after: null},
 });
 
-const added = ({path, after: other}: Spot, after: JsonValue): DiffChange => ({
-	path, change: 'added', before: null, after, places: {before: null, after: other},
+const createAddition = ({path, after: newSide}: DiffPosition, after: JsonValue): DiffChange => ({
+	path, change: 'added', before: null, after, locations: {before: null, after: newSide},
 });
 
-const isPlainSame = (before: JsonValue, after: JsonValue): boolean => before === after || (Number.isNaN(before) && Number.isNaN(after));
+const isSameScalar = (before: JsonValue, after: JsonValue): boolean => before === after || (Number.isNaN(before) && Number.isNaN(after));
 
 /**
  * Yields the differences between two stored values. The comparison is strict and symmetric: types, explicit nulls and
@@ -41,55 +41,55 @@ const isPlainSame = (before: JsonValue, after: JsonValue): boolean => before ===
  *
  * List items are paired by `pairItems`. Reordering a keyed list is reported as one change to the whole list.
  */
-export function * compareValues(before: JsonValue, after: JsonValue, ground: DiffGround): Generator<DiffChange, void> {
-	const formOf = (shape: readonly string[]): ListForm => ground === null ? {by: 'position'} : listFormOf(ground.group, ground.kind, shape, nothingProven);
+export function * compareValues(before: JsonValue, after: JsonValue, groupKind: DiffGroupKind): Generator<DiffChange, void> {
+	const findListType = (shape: readonly string[]): ListType => groupKind === null ? {by: 'position'} : getListType(groupKind.group, groupKind.kind, shape, noInferredListTypes);
 
-	function * both(own: JsonValue, other: JsonValue, spot: Spot): Generator<DiffChange, void> {
-		if (isPlainSame(own, other)) {
+	function * diffNodes(oldSide: JsonValue, newSide: JsonValue, position: DiffPosition): Generator<DiffChange, void> {
+		if (isSameScalar(oldSide, newSide)) {
 			return;
 		}
 
-		if (isMapping(own) && isMapping(other)) {
-			yield * mappings(own, other, spot);
-		} else if (isList(own) && isList(other)) {
-			yield * lists(own, other, spot);
+		if (isMapping(oldSide) && isMapping(newSide)) {
+			yield * diffMaps(oldSide, newSide, position);
+		} else if (isList(oldSide) && isList(newSide)) {
+			yield * diffLists(oldSide, newSide, position);
 		} else {
-			yield changed(spot, own, other);
+			yield createModification(position, oldSide, newSide);
 		}
 	}
 
-	function * mappings(own: Readonly<Record<string, JsonValue>>, other: Readonly<Record<string, JsonValue>>, spot: Spot): Generator<DiffChange, void> {
-		for (const key of new Set([...Object.keys(own), ...Object.keys(other)])) {
-			const below = into(spot, key, [key, key]);
-			if (!Object.hasOwn(other, key)) {
-				yield removed(below, own[key]!);
-			} else if (Object.hasOwn(own, key)) {
-				yield * both(own[key]!, other[key]!, below);
+	function * diffMaps(oldSide: Readonly<Record<string, JsonValue>>, newSide: Readonly<Record<string, JsonValue>>, position: DiffPosition): Generator<DiffChange, void> {
+		for (const key of new Set([...Object.keys(oldSide), ...Object.keys(newSide)])) {
+			const child = descend(position, key, [key, key]);
+			if (!Object.hasOwn(newSide, key)) {
+				yield createRemoval(child, oldSide[key]!);
+			} else if (Object.hasOwn(oldSide, key)) {
+				yield * diffNodes(oldSide[key]!, newSide[key]!, child);
 			} else {
-				yield added(below, other[key]!);
+				yield createAddition(child, newSide[key]!);
 			}
 		}
 	}
 
-	function * lists(own: readonly JsonValue[], other: readonly JsonValue[], spot: Spot): Generator<DiffChange, void> {
-		const {pairs, moved} = pairItems(own, other, formOf(spot.shape));
+	function * diffLists(oldSide: readonly JsonValue[], newSide: readonly JsonValue[], position: DiffPosition): Generator<DiffChange, void> {
+		const {pairs, moved: reordered} = pairItems(oldSide, newSide, findListType(position.shape));
 		for (const pair of pairs) {
-			const below = into(spot, pair.segment, [pair.before ?? 0, pair.after ?? 0]);
+			const child = descend(position, pair.segment, [pair.before ?? 0, pair.after ?? 0]);
 			if (pair.after === null) {
-				yield removed(below, own[pair.before!]!);
+				yield createRemoval(child, oldSide[pair.before!]!);
 			} else if (pair.before === null) {
-				yield added(below, other[pair.after]!);
+				yield createAddition(child, newSide[pair.after]!);
 			} else {
-				yield * both(own[pair.before]!, other[pair.after]!, below);
+				yield * diffNodes(oldSide[pair.before]!, newSide[pair.after]!, child);
 			}
 		}
 
-		if (moved) {
-			yield changed(spot, own, other);
+		if (reordered) {
+			yield createModification(position, oldSide, newSide);
 		}
 	}
 
-	yield * both(before, after, {
+	yield * diffNodes(before, after, {
 		path: [], shape: [], before: [], after: [],
 	});
 }

@@ -1,8 +1,8 @@
 import type {KindScope} from '../manifest/address.ts';
-import {documentAddress} from '../manifest/objects.ts';
+import {getDocumentAddress} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 
-export type PlacedDocument = {
+export type AddressedDocument = {
 	/** Null if the document has no resource name or uses `generateName`. */
 	readonly address: string | null;
 	readonly hook: boolean;
@@ -11,10 +11,10 @@ export type PlacedDocument = {
 
 /** One resource in two revisions. A side is null if the resource was added or removed. */
 export type DocumentPair =
-	| {readonly before: PlacedDocument; readonly after: PlacedDocument | null}
-	| {readonly before: null; readonly after: PlacedDocument};
+	| {readonly before: AddressedDocument; readonly after: AddressedDocument | null}
+	| {readonly before: null; readonly after: AddressedDocument};
 
-export type ReadRevision = {
+export type RevisionDocuments = {
 	readonly manifest: readonly ManifestDocument[];
 	readonly hooks: readonly ManifestDocument[];
 	/** The release's namespace. */
@@ -22,28 +22,28 @@ export type ReadRevision = {
 };
 
 /** Resolves the address of each manifest document, followed by each hook. Comment-only documents are skipped. */
-export const placeDocuments = ({manifest, hooks, namespace}: ReadRevision, served: readonly KindScope[]): readonly PlacedDocument[] => {
-	const placed = (documents: readonly ManifestDocument[], hook: boolean): readonly PlacedDocument[] => documents
+export const resolveDocumentAddresses = ({manifest, hooks, namespace}: RevisionDocuments, served: readonly KindScope[]): readonly AddressedDocument[] => {
+	const addressed = (documents: readonly ManifestDocument[], hook: boolean): readonly AddressedDocument[] => documents
 		.filter(({content}) => content !== 'empty')
-		.map(document => ({address: documentAddress(document, namespace, served), hook, document}));
-	return [...placed(manifest, false), ...placed(hooks, true)];
+		.map(document => ({address: getDocumentAddress(document, namespace, served), hook, document}));
+	return [...addressed(manifest, false), ...addressed(hooks, true)];
 };
 
-type NameOf = (placed: PlacedDocument) => string | null;
+type DocumentKeyFunction = (addressed: AddressedDocument) => string | null;
 
 /** Keys for pairing documents, most reliable first. Hooks have their own lifecycle and pair only with other hooks. */
-const names: readonly NameOf[] = [
+const documentKeyFunctions: readonly DocumentKeyFunction[] = [
 	({address, hook}) => address === null ? null : JSON.stringify([hook, address]),
 	({address, hook, document}) => address === null ? JSON.stringify([hook, document.text.trim()]) : null,
 	({address, hook, document: {kind, generateName, source}}) => address === null ? JSON.stringify([hook, kind, generateName, source]) : null,
 ];
 
 /** Documents that share a key are paired in order. */
-const pairByName = (before: readonly PlacedDocument[], after: readonly PlacedDocument[], nameOf: NameOf): ReadonlyArray<readonly [PlacedDocument, PlacedDocument]> => {
-	const groups = Map.groupBy(after, one => nameOf(one));
-	return [...Map.groupBy(before, one => nameOf(one))].flatMap(([name, own]) => {
-		const others = name === null ? [] : groups.get(name) ?? [];
-		return own.slice(0, others.length).map((one, index) => [one, others[index]!] as const);
+const pairDocumentsByKey = (before: readonly AddressedDocument[], after: readonly AddressedDocument[], getKey: DocumentKeyFunction): ReadonlyArray<readonly [AddressedDocument, AddressedDocument]> => {
+	const groups = Map.groupBy(after, document => getKey(document));
+	return [...Map.groupBy(before, document => getKey(document))].flatMap(([name, oldDocuments]) => {
+		const newDocuments = name === null ? [] : groups.get(name) ?? [];
+		return oldDocuments.slice(0, newDocuments.length).map((document, index) => [document, newDocuments[index]!] as const);
 	});
 };
 
@@ -53,19 +53,19 @@ const pairByName = (before: readonly PlacedDocument[], after: readonly PlacedDoc
  *
  * The result follows the order of the second revision, with removed documents last.
  */
-export const pairDocuments = (before: readonly PlacedDocument[], after: readonly PlacedDocument[]): readonly DocumentPair[] => {
-	const partners = new Map<PlacedDocument, PlacedDocument>();
-	const taken = new Set<PlacedDocument>();
-	for (const nameOf of names) {
-		const [left, waiting] = [before.filter(one => !taken.has(one)), after.filter(one => !partners.has(one))];
-		for (const [one, other] of pairByName(left, waiting, nameOf)) {
-			partners.set(other, one);
-			taken.add(one);
+export const pairDocuments = (before: readonly AddressedDocument[], after: readonly AddressedDocument[]): readonly DocumentPair[] => {
+	const partners = new Map<AddressedDocument, AddressedDocument>();
+	const paired = new Set<AddressedDocument>();
+	for (const getKey of documentKeyFunctions) {
+		const [unpairedBefore, unpairedAfter] = [before.filter(document => !paired.has(document)), after.filter(document => !partners.has(document))];
+		for (const [document, partner] of pairDocumentsByKey(unpairedBefore, unpairedAfter, getKey)) {
+			partners.set(partner, document);
+			paired.add(document);
 		}
 	}
 
 	return [
-		...after.map((one): DocumentPair => ({before: partners.get(one) ?? null, after: one})),
-		...before.filter(one => !taken.has(one)).map((one): DocumentPair => ({before: one, after: null})),
+		...after.map((document): DocumentPair => ({before: partners.get(document) ?? null, after: document})),
+		...before.filter(document => !paired.has(document)).map((document): DocumentPair => ({before: document, after: null})),
 	];
 };

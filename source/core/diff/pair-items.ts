@@ -1,22 +1,22 @@
-import {keysOf} from '../drift/match-items.ts';
-import type {ListForm} from '../drift/merge-keys.ts';
-import type {Segment} from '../drift/path.ts';
-import {sameValue} from '../record/same-value.ts';
+import {readMergeKeys} from '../drift/match-items.ts';
+import type {ListType} from '../drift/merge-keys.ts';
+import type {FieldPathSegment} from '../drift/path.ts';
+import {isJsonEqual} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** The indexes of a list item in both revisions. An index is null if the item was added or removed. */
-type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: Segment};
+type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: FieldPathSegment};
 
 /** `moved` is true if the items common to both sides were reordered. */
 type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly moved: boolean};
 
-type List = readonly JsonValue[];
+type JsonList = readonly JsonValue[];
 
 /** Returns null if any key is missing or duplicated. */
-const byName = (list: List, nameOf: (item: JsonValue) => Segment | null): ReadonlyMap<string, readonly [number, Segment]> | null => {
-	const names = new Map<string, readonly [number, Segment]>();
+const indexItemsByKey = (list: JsonList, getKey: (item: JsonValue) => FieldPathSegment | null): ReadonlyMap<string, readonly [number, FieldPathSegment]> | null => {
+	const names = new Map<string, readonly [number, FieldPathSegment]>();
 	for (const [index, item] of list.entries()) {
-		const segment = nameOf(item);
+		const segment = getKey(item);
 		if (segment === null) {
 			return null;
 		}
@@ -27,27 +27,27 @@ const byName = (list: List, nameOf: (item: JsonValue) => Segment | null): Readon
 	return names.size === list.length ? names : null;
 };
 
-const pairByName = (before: List, after: List, nameOf: (item: JsonValue) => Segment | null): ItemPairs | null => {
-	const [own, others] = [byName(before, nameOf), byName(after, nameOf)];
-	if (own === null || others === null) {
+const pairItemsByKey = (before: JsonList, after: JsonList, getKey: (item: JsonValue) => FieldPathSegment | null): ItemPairs | null => {
+	const [oldItems, newItems] = [indexItemsByKey(before, getKey), indexItemsByKey(after, getKey)];
+	if (oldItems === null || newItems === null) {
 		return null;
 	}
 
-	const kept = [...own].map(([name, [index, segment]]): ItemPair => ({before: index, after: others.get(name)?.[0] ?? null, segment}));
-	const added = [...others].filter(([name]) => !own.has(name)).map(([, [index, segment]]): ItemPair => ({before: null, after: index, segment}));
+	const kept = [...oldItems].map(([name, [index, segment]]): ItemPair => ({before: index, after: newItems.get(name)?.[0] ?? null, segment}));
+	const added = [...newItems].filter(([name]) => !oldItems.has(name)).map(([, [index, segment]]): ItemPair => ({before: null, after: index, segment}));
 	const order = kept.map(pair => pair.after).filter(index => index !== null);
-	return {pairs: [...kept, ...added], moved: order.some((index, at) => at > 0 && index < order[at - 1]!)};
+	return {pairs: [...kept, ...added], moved: order.some((index, position) => position > 0 && index < order[position - 1]!)};
 };
 
 /** Returns the length of the common suffix, excluding any overlap with the common prefix. */
-const sameEnd = (before: List, after: List, shorter: number): number => {
+const countCommonSuffix = (before: JsonList, after: JsonList, shorter: number): number => {
 	let head = 0;
-	while (head < shorter && sameValue(before[head]!, after[head]!)) {
+	while (head < shorter && isJsonEqual(before[head]!, after[head]!)) {
 		head++;
 	}
 
 	let tail = 0;
-	while (tail < shorter - head && sameValue(before.at(-1 - tail)!, after.at(-1 - tail)!)) {
+	while (tail < shorter - head && isJsonEqual(before.at(-1 - tail)!, after.at(-1 - tail)!)) {
 		tail++;
 	}
 
@@ -55,9 +55,9 @@ const sameEnd = (before: List, after: List, shorter: number): number => {
 };
 
 /** Skips the common suffix if the lengths differ, so that inserting an item produces a single difference. */
-const pairByPosition = (before: List, after: List): ItemPairs => {
+const pairByPosition = (before: JsonList, after: JsonList): ItemPairs => {
 	const shorter = Math.min(before.length, after.length);
-	const middle = shorter - (before.length === after.length ? 0 : sameEnd(before, after, shorter));
+	const middle = shorter - (before.length === after.length ? 0 : countCommonSuffix(before, after, shorter));
 	return {
 		pairs: [
 			...Array.from({length: middle}, (_, index): ItemPair => ({before: index, after: index, segment: index})),
@@ -68,15 +68,15 @@ const pairByPosition = (before: List, after: List): ItemPairs => {
 	};
 };
 
-const merged = (keys: readonly string[]) => (item: JsonValue): Segment | null => {
-	const values = keysOf(item, keys);
+const keyByMergeKeys = (keys: readonly string[]) => (item: JsonValue): FieldPathSegment | null => {
+	const values = readMergeKeys(item, keys);
 	return values === null ? null : {keys: values};
 };
 
-const plain = (item: JsonValue): Segment | null => typeof item === 'object' ? null : {value: item};
+const keyByValue = (item: JsonValue): FieldPathSegment | null => typeof item === 'object' ? null : {value: item};
 
-const named = (item: JsonValue): Segment | null => {
-	const values = keysOf(item, ['name']);
+const keyByName = (item: JsonValue): FieldPathSegment | null => {
+	const values = readMergeKeys(item, ['name']);
 	return values !== null && typeof values[0]![1] === 'string' && values[0]![1] !== '' ? {keys: values} : null;
 };
 
@@ -84,9 +84,9 @@ const named = (item: JsonValue): Segment | null => {
  * Pairs list items by merge keys or value if the schema defines them, then by `name`, and finally by index. Lists with
  * duplicate keys fall back to the index. The pairing is symmetric.
  */
-export const pairItems = (before: List, after: List, form: ListForm): ItemPairs => {
-	const byForm = form.by === 'keys'
-		? pairByName(before, after, merged(form.keys))
-		: (form.by === 'value' ? pairByName(before, after, plain) : null);
-	return byForm ?? pairByName(before, after, named) ?? pairByPosition(before, after);
+export const pairItems = (before: JsonList, after: JsonList, listType: ListType): ItemPairs => {
+	const schemaPairs = listType.by === 'keys'
+		? pairItemsByKey(before, after, keyByMergeKeys(listType.keys))
+		: (listType.by === 'value' ? pairItemsByKey(before, after, keyByValue) : null);
+	return schemaPairs ?? pairItemsByKey(before, after, keyByName) ?? pairByPosition(before, after);
 };

@@ -1,14 +1,14 @@
 import type {DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
 /** `complete` is false if the comparison timed out. */
-export const summarise = (objects: readonly ObjectDiff[], values: ValuesDiff, complete: boolean): DiffSummary => {
-	const having = (state: ObjectDiff['state']): number => objects.filter(object => object.state === state).length;
+export const summarizeDiff = (objects: readonly ObjectDiff[], values: ValuesDiff, complete: boolean): DiffSummary => {
+	const countByState = (state: ObjectDiff['state']): number => objects.filter(object => object.state === state).length;
 	return {
 		objects: objects.length,
-		equal: having('equal'),
-		differs: having('differs'),
-		added: having('added'),
-		removed: having('removed'),
+		equal: countByState('equal'),
+		differs: countByState('differs'),
+		added: countByState('added'),
+		removed: countByState('removed'),
 		changes: objects.reduce((sum, {changes}) => sum + changes.length, 0),
 		values: values.changes.length,
 		faulty: objects.filter(({faults}) => faults.length > 0).length,
@@ -16,10 +16,10 @@ export const summarise = (objects: readonly ObjectDiff[], values: ValuesDiff, co
 	};
 };
 
-export const chartDiffers = ({chart: {before, after}}: Pick<RevisionDiff, 'chart'>): boolean => before.name !== after.name || before.version !== after.version || before.appVersion !== after.appVersion;
+export const hasChartChanged = ({chart: {before, after}}: Pick<RevisionDiff, 'chart'>): boolean => before.name !== after.name || before.version !== after.version || before.appVersion !== after.appVersion;
 
 /** Whether the chart, values, resources or hooks differ. */
-export const anyDifference = (diff: RevisionDiff): boolean => {
+export const hasDifferences = (diff: RevisionDiff): boolean => {
 	const {summary, values} = diff;
-	return summary.equal < summary.objects || summary.values > 0 || values.why !== null || chartDiffers(diff);
+	return summary.equal < summary.objects || summary.values > 0 || values.why !== null || hasChartChanged(diff);
 };

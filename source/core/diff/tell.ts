@@ -1,119 +1,119 @@
-import {printPath} from '../drift/path.ts';
-import {separated, tellSide, told, type ToldLine} from '../print/told.ts';
+import {formatFieldPath} from '../drift/path.ts';
+import {joinLineBlocks, formatDiffSide, createStyledLine, type StyledLine} from '../print/told.ts';
 import type {ChartIdentity, JsonValue} from '../record/types.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {counted} from '../text/plural.ts';
+import {formatCount} from '../text/plural.ts';
 import {diffLines} from './lines.ts';
-import {redactedObject, redactedValues, type RedactedSides} from './redacted.ts';
-import {chartDiffers} from './summary.ts';
-import type {DiffChange, ObjectDiff, RevisionDiff, Sum} from './types.ts';
+import {createObjectDiffRedactor, createValuesDiffRedactor, type RedactedChange} from './redacted.ts';
+import {hasChartChanged} from './summary.ts';
+import type {DiffChange, ObjectDiff, RevisionDiff, DiffHighlight} from './types.ts';
 
 /** Both revisions must be registered with the redactor. `isLate` returns true once the time limit has passed. */
-type Telling = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
+type DiffFormatOptions = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
 
-const roles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
+const diffMarkerStyles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
 
-const isText = (value: JsonValue): value is string => typeof value === 'string' && value.includes('\n');
+const isMultilineString = (value: JsonValue): value is string => typeof value === 'string' && value.includes('\n');
 
 /** Formats a line diff, or only the line counts if the time limit has passed or too many lines differ. */
-const textLines = (name: string, before: string, after: string, isLate: () => boolean): readonly ToldLine[] => {
-	const head = told(`    ${name}:`, 'plain', true);
+const formatTextDiff = (name: string, before: string, after: string, isLate: () => boolean): readonly StyledLine[] => {
+	const head = createStyledLine(`    ${name}:`, 'plain', true);
 	if (before === after) {
-		return [head, told('      only redacted values differ', 'quiet')];
+		return [head, createStyledLine('      only redacted values differ', 'quiet')];
 	}
 
-	const late = isLate();
-	const lines = late ? null : diffLines(before, after);
-	const size = (text: string): number => text.trimEnd().split('\n').length;
+	const timedOut = isLate();
+	const lines = timedOut ? null : diffLines(before, after);
+	const getLineCount = (text: string): number => text.trimEnd().split('\n').length;
 	return lines === null
-		? [head, told(`      ${late ? 'comparison timed out' : 'too many changes to show'}: ${counted(size(before), 'line')} before, ${counted(size(after), 'line')} after`, 'bad')]
-		: [head, ...lines.map(({mark, text}) => mark === '@' ? told(`      ${text}`, 'quiet') : told(`  ${mark}   ${text}`, roles[mark]))];
+		? [head, createStyledLine(`      ${timedOut ? 'comparison timed out' : 'too many changes to show'}: ${formatCount(getLineCount(before), 'line')} before, ${formatCount(getLineCount(after), 'line')} after`, 'bad')]
+		: [head, ...lines.map(({mark, text}) => mark === '@' ? createStyledLine(`      ${text}`, 'quiet') : createStyledLine(`  ${mark}   ${text}`, diffMarkerStyles[mark]))];
 };
 
-const changeLines = ({path, change}: DiffChange, {before, after}: RedactedSides, {isLate}: Telling): readonly ToldLine[] => {
-	const name = printPath(path);
-	if (change === 'changed' && typeof before === 'string' && typeof after === 'string' && (isText(before) || isText(after))) {
-		return textLines(name, before, after, isLate);
+const formatDiffChange = ({path, change}: DiffChange, {before, after}: RedactedChange, {isLate}: DiffFormatOptions): readonly StyledLine[] => {
+	const name = formatFieldPath(path);
+	if (change === 'changed' && typeof before === 'string' && typeof after === 'string' && (isMultilineString(before) || isMultilineString(after))) {
+		return formatTextDiff(name, before, after, isLate);
 	}
 
 	return [
 		...change === 'added'
 			? []
-			: tellSide({
+			: formatDiffSide({
 				name, value: before, mark: '-', first: true,
 			}),
 		...change === 'removed'
 			? []
-			: tellSide({
+			: formatDiffSide({
 				name, value: after, mark: '+', first: change === 'added',
 			}),
 	];
 };
 
 /** Unnamed resources are identified by kind, template and line. */
-const titleOf = ({address, source, hook, before, after}: ObjectDiff): string => {
-	const {kind, line: at} = (after ?? before)!;
-	const name = address ?? `unnamed ${kind ?? 'document'}${source === null ? '' : ` from ${source}`}, line ${at}`;
+const formatResourceTitle = ({address, source, hook, before, after}: ObjectDiff): string => {
+	const {kind, line} = (after ?? before)!;
+	const name = address ?? `unnamed ${kind ?? 'document'}${source === null ? '' : ` from ${source}`}, line ${line}`;
 	return hook ? `${name} (hook)` : name;
 };
 
-function linesOf(changes: readonly DiffChange[], sidesOf: (change: DiffChange) => RedactedSides, telling: Telling): readonly ToldLine[] {
-	const lines: ToldLine[] = [];
+function formatDiffChanges(changes: readonly DiffChange[], redact: (change: DiffChange) => RedactedChange, options: DiffFormatOptions): readonly StyledLine[] {
+	const lines: StyledLine[] = [];
 	for (const change of changes) {
-		lines.push(...changeLines(change, sidesOf(change), telling));
+		lines.push(...formatDiffChange(change, redact(change), options));
 	}
 
 	return lines;
 }
 
-function objectLines(object: ObjectDiff, telling: Telling): readonly ToldLine[] {
-	const sides = redactedObject(telling.redactor, object);
-	const differing = linesOf(object.changes, change => sides(change), telling);
+function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): readonly StyledLine[] {
+	const redact = createObjectDiffRedactor(options.redactor, object);
+	const changedLines = formatDiffChanges(object.changes, change => redact(change), options);
 	return [
-		told(`${titleOf(object)}  ${object.state}`, 'strong', object.changes.length === 0),
-		...object.why === null ? [] : [told(`  ${object.why}`, 'bad')],
-		...object.faults.map(({side, line: at, column, message}) => told(`  parse error (${side}) at line ${at}, column ${column}: ${message}`, 'bad')),
-		...differing,
+		createStyledLine(`${formatResourceTitle(object)}  ${object.state}`, 'strong', object.changes.length === 0),
+		...object.why === null ? [] : [createStyledLine(`  ${object.why}`, 'bad')],
+		...object.faults.map(({side, line, column, message}) => createStyledLine(`  parse error (${side}) at line ${line}, column ${column}: ${message}`, 'bad')),
+		...changedLines,
 	];
 }
 
-const tellChart = ({name, version, appVersion}: ChartIdentity): string => `${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
+const formatChartIdentity = ({name, version, appVersion}: ChartIdentity): string => `${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
 
-const sumLines = (title: string, sums: readonly Sum[]): ReadonlyArray<readonly ToldLine[]> => sums.length === 0
+const formatHighlights = (title: string, highlights: readonly DiffHighlight[]): ReadonlyArray<readonly StyledLine[]> => highlights.length === 0
 	? []
 	: [[
-		told(title, 'strong'),
-		...sums.flatMap(({address, path, before, after}) => [
-			told(`    ${address ?? 'unnamed resource'} ${printPath(path)}`),
-			...before === null ? [] : [told(`  - ${before}`, 'before')],
-			...after === null ? [] : [told(`  + ${after}`, 'after')],
+		createStyledLine(title, 'strong'),
+		...highlights.flatMap(({address, path, before, after}) => [
+			createStyledLine(`    ${address ?? 'unnamed resource'} ${formatFieldPath(path)}`),
+			...before === null ? [] : [createStyledLine(`  - ${before}`, 'before')],
+			...after === null ? [] : [createStyledLine(`  + ${after}`, 'after')],
 		]),
 	]];
 
-function valuesLines({values}: RevisionDiff, telling: Telling): ReadonlyArray<readonly ToldLine[]> {
+function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): ReadonlyArray<readonly StyledLine[]> {
 	if (values.changes.length === 0 && values.why === null) {
 		return [];
 	}
 
-	const sides = redactedValues(telling.redactor, values);
-	const differing = linesOf(values.changes, change => sides(change), telling);
+	const redact = createValuesDiffRedactor(options.redactor, values);
+	const changedLines = formatDiffChanges(values.changes, change => redact(change), options);
 	return [[
-		told(values.computed ? 'Computed values' : 'User-supplied values', 'strong'),
-		...values.why === null ? [] : [told(`  ${values.why}`, 'bad')],
-		...differing,
+		createStyledLine(values.computed ? 'Computed values' : 'User-supplied values', 'strong'),
+		...values.why === null ? [] : [createStyledLine(`  ${values.why}`, 'bad')],
+		...changedLines,
 	]];
 }
 
-const chartLines = (diff: RevisionDiff): ReadonlyArray<readonly ToldLine[]> => chartDiffers(diff)
-	? [[told('Chart', 'strong'), told(`  - ${tellChart(diff.chart.before)}`, 'before'), told(`  + ${tellChart(diff.chart.after)}`, 'after')]]
+const formatChartDiff = (diff: RevisionDiff): ReadonlyArray<readonly StyledLine[]> => hasChartChanged(diff)
+	? [[createStyledLine('Chart', 'strong'), createStyledLine(`  - ${formatChartIdentity(diff.chart.before)}`, 'before'), createStyledLine(`  + ${formatChartIdentity(diff.chart.after)}`, 'after')]]
 	: [];
 
-export const tellDiffSummary = ({objects, equal, differs, added, removed, changes, values, complete}: RevisionDiff['summary']): string => {
-	const states = Object.entries({differs, added, removed, equal}).filter(([, number]) => number > 0).map(([state, number]) => `${number} ${state === 'differs' && number > 1 ? 'differ' : state}`);
+export const formatDiffSummary = ({objects, equal, differs, added, removed, changes, values, complete}: RevisionDiff['summary']): string => {
+	const states = Object.entries({differs, added, removed, equal}).filter(([, count]) => count > 0).map(([state, count]) => `${count} ${state === 'differs' && count > 1 ? 'differ' : state}`);
 	return [
-		`${counted(objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
-		...changes === 0 ? [] : [counted(changes, 'difference')],
-		...values === 0 ? [] : [`${counted(values, 'value')} changed`],
+		`${formatCount(objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
+		...changes === 0 ? [] : [formatCount(changes, 'difference')],
+		...values === 0 ? [] : [`${formatCount(values, 'value')} changed`],
 		...complete ? [] : ['time limit reached, so some resources were compared as text only'],
 	].join('; ');
 };
@@ -122,10 +122,10 @@ export const tellDiffSummary = ({objects, equal, differs, added, removed, change
  * Formats a revision diff: the chart, images, replicas and values, followed by each changed resource with its old (`-`)
  * and new (`+`) fields.
  */
-export const tellDiff = (diff: RevisionDiff, telling: Telling): readonly ToldLine[] => separated([
-	...chartLines(diff),
-	...sumLines('Images', diff.images),
-	...sumLines('Replicas', diff.replicas),
-	...valuesLines(diff, telling),
-	...diff.objects.filter(({state, faults}) => state !== 'equal' || faults.length > 0).map(object => objectLines(object, telling)),
+export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] => joinLineBlocks([
+	...formatChartDiff(diff),
+	...formatHighlights('Images', diff.images),
+	...formatHighlights('Replicas', diff.replicas),
+	...formatValuesDiff(diff, options),
+	...diff.objects.filter(({state, faults}) => state !== 'equal' || faults.length > 0).map(object => formatObjectDiff(object, options)),
 ]);

@@ -1,10 +1,10 @@
 import type {FieldPath} from '../drift/path.ts';
 import type {ReleaseReference} from '../ledger/types.ts';
-import type {ManifestDocument, ManifestFault} from '../manifest/types.ts';
+import type {ManifestDocument, ManifestError} from '../manifest/types.ts';
 import type {ChartIdentity, JsonValue} from '../record/types.ts';
-import type {Place} from '../redact/redacted-whole.ts';
+import type {JsonLookupPath} from '../redact/redacted-whole.ts';
 
-export type DiffWord = 'added' | 'removed' | 'changed';
+export type DiffChangeType = 'added' | 'removed' | 'changed';
 
 export type DiffState = 'added' | 'removed' | 'differs' | 'equal';
 
@@ -14,16 +14,16 @@ export type DiffState = 'added' | 'removed' | 'differs' | 'equal';
  */
 export type DiffChange = {
 	readonly path: FieldPath;
-	readonly change: DiffWord;
+	readonly change: DiffChangeType;
 	readonly before: JsonValue;
 	readonly after: JsonValue;
 	/**
 	 * The path of each value in its document, which redaction needs for context. Null on a side that lacks the field.
 	 */
-	readonly places: {readonly before: Place | null; readonly after: Place | null};
+	readonly locations: {readonly before: JsonLookupPath | null; readonly after: JsonLookupPath | null};
 };
 
-export type SideFault = ManifestFault & {readonly side: 'before' | 'after'};
+export type DiffParseError = ManifestError & {readonly side: 'before' | 'after'};
 
 export type ObjectDiff = {
 	/** `Deployment.apps/NAMESPACE/NAME`, or null if the document has no name or uses `generateName`. */
@@ -36,7 +36,7 @@ export type ObjectDiff = {
 	/** Explains why the fields could not be fully compared. Null if they were. */
 	readonly why: string | null;
 	readonly changes: readonly DiffChange[];
-	readonly faults: readonly SideFault[];
+	readonly faults: readonly DiffParseError[];
 	readonly before: ManifestDocument | null;
 	readonly after: ManifestDocument | null;
 };
@@ -52,7 +52,7 @@ export type ValuesDiff = {
 };
 
 /** A changed image or replica count. The value is null on a side that lacks the field. */
-export type Sum = {
+export type DiffHighlight = {
 	readonly address: string | null;
 	readonly path: FieldPath;
 	readonly before: string | number | null;
@@ -82,8 +82,8 @@ export type RevisionDiff = {
 	readonly values: ValuesDiff;
 	/** Ordered as in the second revision: manifest resources, then hooks, then removed resources. */
 	readonly objects: readonly ObjectDiff[];
-	readonly images: readonly Sum[];
-	readonly replicas: readonly Sum[];
+	readonly images: readonly DiffHighlight[];
+	readonly replicas: readonly DiffHighlight[];
 	/** Non-fatal decode errors in the two release records. */
 	readonly faults: ReadonlyArray<{readonly revision: number | null; readonly code: string; readonly message: string; readonly hint: string}>;
 	readonly summary: DiffSummary;

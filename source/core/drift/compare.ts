@@ -1,86 +1,86 @@
-import {groupOf} from '../manifest/address.ts';
+import {getApiGroup} from '../manifest/address.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Difference} from './difference.ts';
-import {oursOf} from './fields/ours.ts';
-import type {ManagedEntry} from './fields/types.ts';
-import {foldDifference, type FoldGround} from './fold-difference.ts';
-import type {Fold, Surroundings} from './fold.ts';
-import {judgeExtra, type ExtraGround} from './judge-extra.ts';
-import {leavesOf} from './leaves.ts';
-import {isCollection, partsOf} from './parts.ts';
+import {findReleaseManager} from './fields/ours.ts';
+import type {ManagedFieldsEntry} from './fields/types.ts';
+import {normalizeDifference, type SharedNormalizerContext} from './fold-difference.ts';
+import type {Normalizer, DriftClusterContext} from './fold.ts';
+import {classifyExtraField, type ExtraFieldContext} from './judge-extra.ts';
+import {walkLeafFields} from './leaves.ts';
+import {isMapField, splitDifference} from './parts.ts';
 import type {FieldPath} from './path.ts';
-import {provenLists} from './proven-lists.ts';
-import {servedSecret} from './served-secret.ts';
-import type {DriftWarning, Extra, Folded, RawChange} from './types.ts';
-import {createWalk, type Ground} from './walk.ts';
-import {duplicateWarnings, leftWarning, objectWarnings} from './warnings.ts';
+import {inferListTypes} from './proven-lists.ts';
+import {normalizeSecret} from './served-secret.ts';
+import type {DriftWarning, ExtraField, IgnoredDifference, FieldDifference} from './types.ts';
+import {createDifferenceWalker, type SchemaContext} from './walk.ts';
+import {createDuplicateWarnings, createLeftBehindWarning, findResourceWarnings} from './warnings.ts';
 
-export type Sides = {
+export type ComparisonInput = {
 	/** The stored document plus the metadata that Helm adds on apply. See `buildDesiredObject`. */
 	readonly desired: JsonValue;
 	readonly live: JsonValue;
 	/** The parsed `managedFields` of the live resource. */
-	readonly managers: readonly ManagedEntry[];
+	readonly managers: readonly ManagedFieldsEntry[];
 	/** Tried in order. The first one to return a reason marks the difference as ignored. */
-	readonly folds: readonly Fold[];
-	readonly surroundings: Surroundings;
+	readonly normalizers: readonly Normalizer[];
+	readonly clusterContext: DriftClusterContext;
 };
 
-export type Comparison = {
+export type ObjectComparison = {
 	/** The differences that count as drift, in manifest order. */
-	readonly changes: readonly RawChange[];
-	readonly folded: readonly Folded[];
+	readonly changes: readonly FieldDifference[];
+	readonly folded: readonly IgnoredDifference[];
 	/** Live-only fields that do not count as drift, usually added by other field managers. */
-	readonly extras: readonly Extra[];
+	readonly extras: readonly ExtraField[];
 	readonly warnings: readonly DriftWarning[];
 	/** The field manager that applies the release, or null if it cannot be determined. */
-	readonly ours: string | null;
+	readonly releaseManager: string | null;
 };
 
-type Judged =
-	| {readonly as: 'change'; readonly change: RawChange}
-	| {readonly as: 'folded'; readonly folded: Folded}
-	| {readonly as: 'extra'; readonly extra: Extra; readonly left: boolean};
+type ClassifiedDifference =
+	| {readonly as: 'change'; readonly change: FieldDifference}
+	| {readonly as: 'folded'; readonly folded: IgnoredDifference}
+	| {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
 
 /** Returns the string at `key`, or an empty string if there is none. */
-export const textOf = (object: JsonValue, key: string): string => {
+export const getStringField = (object: JsonValue, key: string): string => {
 	const value = isMapping(object) && Object.hasOwn(object, key) ? object[key] : null;
 	return typeof value === 'string' ? value : '';
 };
 
-const holderOf = (judged: Judged): string => judged.as === 'extra' ? `extra ${judged.extra.blame?.manager ?? ''}` : judged.as;
+const getOwnerKey = (classified: ClassifiedDifference): string => classified.as === 'extra' ? `extra ${classified.extra.blame?.manager ?? ''}` : classified.as;
 
 /** Whether all children of a live-only field have the same owner, so they can be reported as one difference. */
-const isOne = (parts: readonly Judged[], {change: {path}}: Difference, managers: readonly ManagedEntry[]): boolean => {
+const hasSingleOwner = (parts: readonly ClassifiedDifference[], {change: {path}}: Difference, managers: readonly ManagedFieldsEntry[]): boolean => {
 	const rest = parts.filter(({as}) => as !== 'folded');
-	const isUniform = new Set(rest.map(holderOf)).size === 1 && !rest.some(part => part.as === 'extra' && part.left);
+	const isUniform = new Set(rest.map(getOwnerKey)).size === 1 && !rest.some(part => part.as === 'extra' && part.left);
 	return isUniform && (rest.length === parts.length || managers.some(({owns}) => owns(path)));
 };
 
 /** Creates a function that classifies each difference as drift, an ignored difference or an extra field. */
-const createJudge = (ground: ExtraGround & Ground, context: FoldGround, folds: readonly Fold[]) => {
-	const judge = (difference: Difference): readonly Judged[] => {
-		const {change, standing} = difference;
-		const folded = foldDifference(difference, context, folds);
-		if (folded !== null) {
-			return [{as: 'folded', folded}];
+const createClassifier = (objectContext: ExtraFieldContext & SchemaContext, context: SharedNormalizerContext, normalizers: readonly Normalizer[]) => {
+	const classify = (difference: Difference): readonly ClassifiedDifference[] => {
+		const {change, relation: category} = difference;
+		const ignored = normalizeDifference(difference, context, normalizers);
+		if (ignored !== null) {
+			return [{as: 'folded', folded: ignored}];
 		}
 
-		if (standing === 'stored' || standing === 'counted') {
+		if (category === 'stored' || category === 'counted') {
 			return [{as: 'change', change}];
 		}
 
-		const parts = partsOf(difference, ground).flatMap(part => judge(part));
-		if (parts.length > 0 && (isCollection(ground, difference) || !isOne(parts, difference, ground.managers))) {
+		const parts = splitDifference(difference, objectContext).flatMap(part => classify(part));
+		if (parts.length > 0 && (isMapField(objectContext, difference) || !hasSingleOwner(parts, difference, objectContext.managers))) {
 			return parts;
 		}
 
-		const verdict = judgeExtra(difference, ground);
+		const verdict = classifyExtraField(difference, objectContext);
 		return [verdict.as === 'change' ? {as: 'change', change} : verdict];
 	};
 
-	return judge;
+	return classify;
 };
 
 /**
@@ -89,53 +89,53 @@ const createJudge = (ground: ExtraGround & Ground, context: FoldGround, folds: r
  * The comparison is structural and makes no API calls: it uses the Kubernetes 1.37.2 schema and `managedFields`. Values
  * are compared by JSON type. Live-only fields are classified by their owner; see `classifyExtraField`.
  */
-export function compareObjects({desired, live, managers, folds, surroundings}: Sides): Comparison {
-	const [apiVersion, kind] = [textOf(desired, 'apiVersion'), textOf(desired, 'kind')];
-	const group = groupOf(apiVersion);
-	const proven = provenLists(managers);
-	const stored: FieldPath[] = [];
-	for (const {path} of leavesOf(desired, {group, kind, proven})) {
-		stored.push(path);
+export function compareObjects({desired, live, managers, normalizers, clusterContext}: ComparisonInput): ObjectComparison {
+	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
+	const group = getApiGroup(apiVersion);
+	const inferredLists = inferListTypes(managers);
+	const storedPaths: FieldPath[] = [];
+	for (const {path} of walkLeafFields(desired, {group, kind, proven: inferredLists})) {
+		storedPaths.push(path);
 	}
 
-	const ours = oursOf(managers, stored);
-	const ground = {
+	const releaseManager = findReleaseManager(managers, storedPaths);
+	const objectContext = {
 		group,
 		kind,
-		proven,
+		proven: inferredLists,
 		desired,
 		managers,
-		ours,
+		releaseManager,
 	};
-	const judge = createJudge(ground, {
+	const classify = createClassifier(objectContext, {
 		group,
 		apiVersion,
 		kind,
 		desired,
 		live,
 		managers,
-		ours,
-		surroundings,
-	}, folds);
+		releaseManager,
+		clusterContext,
+	}, normalizers);
 
-	const served = servedSecret(group, kind, desired, live);
-	const {walk, duplicates} = createWalk(ground);
-	const judged: Judged[] = [];
+	const served = normalizeSecret(group, kind, desired, live);
+	const {walk, duplicates} = createDifferenceWalker(objectContext);
+	const classified: ClassifiedDifference[] = [];
 	for (const difference of walk(served.desired, live)) {
-		judged.push(...judge(difference));
+		classified.push(...classify(difference));
 	}
 
-	judged.push(...served.arrived.flatMap(difference => judge(difference)));
-	const extras = judged.filter(one => one.as === 'extra');
+	classified.push(...served.arrived.flatMap(difference => classify(difference)));
+	const extras = classified.filter(entry => entry.as === 'extra');
 	return {
-		changes: judged.filter(one => one.as === 'change').map(({change}) => change),
-		folded: judged.filter(one => one.as === 'folded').map(({folded}) => folded),
+		changes: classified.filter(entry => entry.as === 'change').map(({change}) => change),
+		folded: classified.filter(entry => entry.as === 'folded').map(({folded: ignored}) => ignored),
 		extras: extras.map(({extra}) => extra),
 		warnings: [
-			...objectWarnings(desired, live),
-			...duplicateWarnings(duplicates),
-			...extras.filter(({left}) => left).map(({extra}) => leftWarning(extra.path, ours ?? 'the release')),
+			...findResourceWarnings(desired, live),
+			...createDuplicateWarnings(duplicates),
+			...extras.filter(({left: isLeftBehind}) => isLeftBehind).map(({extra}) => createLeftBehindWarning(extra.path, releaseManager ?? 'the release')),
 		],
-		ours,
+		releaseManager,
 	};
 }

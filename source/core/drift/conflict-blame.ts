@@ -1,8 +1,8 @@
 import type {JsonValue} from '../record/types.ts';
-import type {ManagedEntry} from './fields/types.ts';
-import {writerWords} from './fields/writers.ts';
-import type {FieldPath, Segment} from './path.ts';
-import type {Blame} from './types.ts';
+import type {ManagedFieldsEntry} from './fields/types.ts';
+import {describeFieldManager} from './fields/writers.ts';
+import type {FieldPath, FieldPathSegment} from './path.ts';
+import type {FieldOwner} from './types.ts';
 
 /** A server-side apply conflict, as reported by the API server. */
 export type ServerConflict = {
@@ -15,9 +15,9 @@ export type ServerConflict = {
 	readonly path: string;
 };
 
-const scalar = (value: JsonValue): string => JSON.stringify(value);
+const formatServerScalar = (value: JsonValue): string => JSON.stringify(value);
 
-const segmentText = (segment: Segment): string => {
+const formatServerSegment = (segment: FieldPathSegment): string => {
 	if (typeof segment === 'string') {
 		return `.${segment}`;
 	}
@@ -27,37 +27,37 @@ const segmentText = (segment: Segment): string => {
 	}
 
 	return 'keys' in segment
-		? `[${segment.keys.toSorted(([a], [b]) => a < b ? -1 : 1).map(([name, value]) => `${name}=${scalar(value)}`).join(',')}]`
-		: `[=${scalar(segment.value)}]`;
+		? `[${segment.keys.toSorted(([a], [b]) => a < b ? -1 : 1).map(([name, value]) => `${name}=${formatServerScalar(value)}`).join(',')}]`
+		: `[=${formatServerScalar(segment.value)}]`;
 };
 
 /**
  * Formats a path as the API server does. The result can be compared but not parsed, because dots in keys are not
  * escaped (`.metadata.annotations.meta.helm.sh/release-name`).
  */
-export const serverPath = (path: FieldPath): string => path.map(segment => segmentText(segment)).join('');
+export const formatServerPath = (path: FieldPath): string => path.map(segment => formatServerSegment(segment)).join('');
 
-const isBelow = (path: string, around: string): boolean => path === around || (path.startsWith(around) && /^[.\[]/v.test(path.slice(around.length)));
+const isWithinServerPath = (path: string, ancestor: string): boolean => path === ancestor || (path.startsWith(ancestor) && /^[.\[]/v.test(path.slice(ancestor.length)));
 
 /**
  * Finds a field's owner in the conflicts of an unforced apply, or returns null if no conflict involves the field.
  * Conflicts have no timestamp, so the time comes from `managedFields`.
  */
-export const blameByConflicts = (conflicts: readonly ServerConflict[], managers: readonly ManagedEntry[], path: FieldPath): Blame | null => {
-	const text = serverPath(path);
-	const found = conflicts.find(conflict => conflict.manager !== '' && (isBelow(text, conflict.path) || isBelow(conflict.path, text)));
+export const findOwnerInConflicts = (conflicts: readonly ServerConflict[], managers: readonly ManagedFieldsEntry[], path: FieldPath): FieldOwner | null => {
+	const text = formatServerPath(path);
+	const found = conflicts.find(conflict => conflict.manager !== '' && (isWithinServerPath(text, conflict.path) || isWithinServerPath(conflict.path, text)));
 	if (found === undefined) {
 		return null;
 	}
 
 	const {manager, subresource} = found;
 	const operation = found.apiVersion === null ? 'Apply' : 'Update';
-	const entry = managers.find(one => one.manager === manager && one.subresource === subresource && one.operation === operation);
+	const entry = managers.find(candidate => candidate.manager === manager && candidate.subresource === subresource && candidate.operation === operation);
 	return {
 		manager,
 		operation,
 		subresource,
 		time: entry?.time ?? null,
-		words: writerWords({manager, operation, subresource}),
+		label: describeFieldManager({manager, operation, subresource}),
 	};
 };

@@ -1,7 +1,7 @@
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 
-type Owner = {
+type DesiredObjectOptions = {
 	/** The release's name and namespace. */
 	readonly release: string;
 	readonly namespace: string;
@@ -15,7 +15,7 @@ export const managedByLabel = 'app.kubernetes.io/managed-by';
 export const releaseNameAnnotation = 'meta.helm.sh/release-name';
 export const releaseNamespaceAnnotation = 'meta.helm.sh/release-namespace';
 
-const merged = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({...value !== undefined && isMapping(value) && value, ...added});
+const mergeStringMap = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({...value !== undefined && isMapping(value) && value, ...added});
 
 /**
  * Builds the resource that Helm applies for a stored document by adding the managed-by label, the two release
@@ -25,19 +25,19 @@ const merged = (value: JsonValue | undefined, added: Readonly<Record<string, str
  * and 4). A namespace set by the chart is kept, except on cluster-scoped kinds, where the API server drops it. Do not
  * pass hooks or `crds/` files: Helm adds nothing to them (verified on Helm 3.22.0 and 4.3.1).
  */
-export const desiredOf = (document: JsonValue, {release, namespace, namespaced}: Owner): JsonValue => {
+export const buildDesiredObject = (document: JsonValue, {release, namespace, namespaced}: DesiredObjectOptions): JsonValue => {
 	if (!isMapping(document)) {
 		return document;
 	}
 
-	const {namespace: own = null, ...metadata} = isMapping(document['metadata'] ?? null) ? document['metadata'] as Readonly<Record<string, JsonValue>> : {};
+	const {namespace: chartNamespace = null, ...metadata} = isMapping(document['metadata'] ?? null) ? document['metadata'] as Readonly<Record<string, JsonValue>> : {};
 	return {
 		...document,
 		metadata: {
 			...metadata,
-			...namespaced && {namespace: typeof own === 'string' && own !== '' ? own : namespace},
-			labels: merged(metadata['labels'], {[managedByLabel]: 'Helm'}),
-			annotations: merged(metadata['annotations'], {[releaseNameAnnotation]: release, [releaseNamespaceAnnotation]: namespace}),
+			...namespaced && {namespace: typeof chartNamespace === 'string' && chartNamespace !== '' ? chartNamespace : namespace},
+			labels: mergeStringMap(metadata['labels'], {[managedByLabel]: 'Helm'}),
+			annotations: mergeStringMap(metadata['annotations'], {[releaseNameAnnotation]: release, [releaseNamespaceAnnotation]: namespace}),
 		},
 	};
 };

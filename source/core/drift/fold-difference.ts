@@ -1,24 +1,24 @@
 import type {Difference} from './difference.ts';
-import type {Fold, FoldContext} from './fold.ts';
-import type {Folded} from './types.ts';
+import type {Normalizer, NormalizerContext} from './fold.ts';
+import type {IgnoredDifference} from './types.ts';
 
 /** The context shared by all differences in one resource. */
-export type FoldGround = Omit<FoldContext, 'storedParent' | 'liveParent' | 'shape'>;
+export type SharedNormalizerContext = Omit<NormalizerContext, 'storedParent' | 'liveParent' | 'shape'>;
 
 /** Returns the difference with the first reason to ignore it, or null if there is no such reason. */
-export const foldDifference = ({change, storedParent, liveParent, shape, standing}: Difference, ground: FoldGround, folds: readonly Fold[]): Folded | null => {
-	const context: FoldContext = {
-		...ground,
+export const normalizeDifference = ({change, storedParent, liveParent, shape, relation: category}: Difference, sharedContext: SharedNormalizerContext, normalizers: readonly Normalizer[]): IgnoredDifference | null => {
+	const context: NormalizerContext = {
+		...sharedContext,
 		storedParent,
 		liveParent,
 		shape,
 	};
-	for (const {code, reason} of folds) {
-		const words = reason(change, context);
-		if (words !== null) {
-			return {...change, code, reason: words};
+	for (const {code, reason} of normalizers) {
+		const explanation = reason(change, context);
+		if (explanation !== null) {
+			return {...change, code, reason: explanation};
 		}
 	}
 
-	return standing === 'order' ? {...change, code: 'order', reason: 'only the order differs, and order does not matter in this list'} : null;
+	return category === 'order' ? {...change, code: 'order', reason: 'only the order differs, and order does not matter in this list'} : null;
 };

@@ -1,8 +1,8 @@
 import type {JsonValue} from '../record/types.ts';
-import type {ManagedEntry} from './fields/types.ts';
-import type {RawChange} from './types.ts';
+import type {ManagedFieldsEntry} from './fields/types.ts';
+import type {FieldDifference} from './types.ts';
 
-export type FoldContext = {
+export type NormalizerContext = {
 	/** Empty for the core group. */
 	readonly group: string;
 	readonly apiVersion: string;
@@ -16,21 +16,21 @@ export type FoldContext = {
 	/** The path with list items replaced by `[]`, such as `spec`, `containers`, `[]`, `image`. Map keys are kept. */
 	readonly shape: readonly string[];
 	/** The parsed `managedFields` of the live resource. */
-	readonly managers: readonly ManagedEntry[];
+	readonly managers: readonly ManagedFieldsEntry[];
 	/** The field manager that applies the release, or null if it cannot be determined. */
-	readonly ours: string | null;
-	readonly surroundings: Surroundings;
+	readonly releaseManager: string | null;
+	readonly clusterContext: DriftClusterContext;
 };
 
 /** Information about other live resources that affects drift detection. */
-export type Surroundings = {
+export type DriftClusterContext = {
 	/**
 	 * Returns the autoscaler in the same namespace that targets a workload (`HorizontalPodAutoscaler web`), or null.
 	 */
 	readonly scaledByAutoscaler: (kind: string, name: string) => string | null;
 };
 
-export const noSurroundings: Surroundings = {scaledByAutoscaler: () => null};
+export const emptyDriftClusterContext: DriftClusterContext = {scaledByAutoscaler: () => null};
 
 /**
  * Recognizes one kind of difference that is not drift. `reason` explains why, or returns null if it does not apply.
@@ -38,8 +38,8 @@ export const noSurroundings: Surroundings = {scaledByAutoscaler: () => null};
  * - `meaning`: the two values are equivalent. Action plans use these normalizers too.
  * - `owner`: the live value is legitimately managed by something else.
  */
-export type Fold = {
+export type Normalizer = {
 	readonly code: string;
 	readonly kind: 'meaning' | 'owner';
-	readonly reason: (change: RawChange, context: FoldContext) => string | null;
+	readonly reason: (change: FieldDifference, context: NormalizerContext) => string | null;
 };

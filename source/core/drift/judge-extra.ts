@@ -1,48 +1,48 @@
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 import type {Difference} from './difference.ts';
-import {blameOf} from './fields/blame.ts';
-import {valueAt} from './fields/steps.ts';
-import type {ManagedEntry} from './fields/types.ts';
-import {defaultNames} from './folds/defaults/is-default.ts';
-import {rootTypeOf} from './folds/shapes/kinds.ts';
-import {placeOf} from './folds/shapes/place-of.ts';
-import {isHolder, isPiece} from './next/claims.ts';
-import type {Blame, Extra} from './types.ts';
+import {findFieldOwner} from './fields/blame.ts';
+import {lookupField} from './fields/steps.ts';
+import type {ManagedFieldsEntry} from './fields/types.ts';
+import {defaultedFieldNames} from './folds/defaults/is-default.ts';
+import {findGoType} from './folds/shapes/kinds.ts';
+import {findSchemaNode} from './folds/shapes/place-of.ts';
+import {ownsFieldOrDescendant, isOwnedAtomically} from './next/claims.ts';
+import type {FieldOwner, ExtraField} from './types.ts';
 
-export type ExtraGround = {
+export type ExtraFieldContext = {
 	readonly group: string;
 	readonly kind: string;
 	readonly desired: JsonValue;
-	readonly managers: readonly ManagedEntry[];
-	readonly ours: string | null;
+	readonly managers: readonly ManagedFieldsEntry[];
+	readonly releaseManager: string | null;
 };
 
 /**
  * `change` means drift. `left` marks a field with an API default that an earlier revision set and that client-side
  * apply leaves behind.
  */
-type ExtraVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: Extra; readonly left: boolean};
+type ExtraFieldVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
 
-const defaulted: ReadonlySet<string> = new Set(defaultNames);
+const defaultedFields: ReadonlySet<string> = new Set(defaultedFieldNames);
 
-const hasDefault = ({group, kind}: ExtraGround, shape: readonly string[]): boolean => {
-	const place = placeOf(group, kind, shape);
-	return place?.part === 'field' && defaulted.has(`${place.type}.${place.field}`);
+const hasApiDefault = ({group, kind}: ExtraFieldContext, shape: readonly string[]): boolean => {
+	const schemaNode = findSchemaNode(group, kind, shape);
+	return schemaNode?.part === 'field' && defaultedFields.has(`${schemaNode.type}.${schemaNode.field}`);
 };
 
-const dataNames = ['data', 'binaryData', 'stringData'];
+const dataFieldNames = ['data', 'binaryData', 'stringData'];
 
 /** Whether a top-level field contains ConfigMap or Secret data. */
-export const isDataName = (group: string, kind: string, name: string): boolean => group === '' && (kind === 'ConfigMap' || kind === 'Secret') && dataNames.includes(name);
+export const isDataField = (group: string, kind: string, name: string): boolean => group === '' && (kind === 'ConfigMap' || kind === 'Secret') && dataFieldNames.includes(name);
 
 /** Whether the chart leaves the data empty, typically for a controller to populate. */
-const isLeftOpen = (desired: JsonValue): boolean => dataNames.every(name => {
-	const data = valueAt(desired, [name])?.value ?? null;
+const hasEmptyData = (desired: JsonValue): boolean => dataFieldNames.every(name => {
+	const data = lookupField(desired, [name])?.value ?? null;
 	return !isMapping(data) || Object.keys(data).length === 0;
 });
 
-const isProgram = (blame: Blame | null, ours: string | null): boolean => blame !== null && blame.manager !== null && blame.manager !== ours && !blame.manager.startsWith('kubectl');
+const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | null): boolean => blame !== null && blame.manager !== null && blame.manager !== releaseManager && !blame.manager.startsWith('kubectl');
 
 /**
  * Decides whether a live-only field is drift, and finds its owner if it is not.
@@ -56,26 +56,26 @@ const isProgram = (blame: Blame | null, ours: string | null): boolean => blame !
  * release wrote, and custom resource fields that it wrote client-side, because the writer also becomes the owner of CRD
  * defaults (verified on Kubernetes 1.37.2).
  */
-export const judgeExtra = ({change: {path, live}, shape, standing}: Difference, ground: ExtraGround): ExtraVerdict => {
-	const {group, kind, desired, managers, ours} = ground;
-	const blame = blameOf(managers, path, ours);
-	const extra = (by: Blame | null, left = false): ExtraVerdict => ({as: 'extra', extra: {path, live, blame: by}, left});
+export const classifyExtraField = ({change: {path, live}, shape, relation: category}: Difference, context: ExtraFieldContext): ExtraFieldVerdict => {
+	const {group, kind, desired, managers, releaseManager} = context;
+	const blame = findFieldOwner(managers, path, releaseManager);
+	const toExtra = (owner: FieldOwner | null, isLeftBehind = false): ExtraFieldVerdict => ({as: 'extra', extra: {path, live, blame: owner}, left: isLeftBehind});
 	// Data keys are never defaulted, so someone must have added this one.
-	if (shape.length === 2 && isDataName(group, kind, shape[0]!)) {
-		return isLeftOpen(desired) && isProgram(blame, ours) ? extra(blame) : {as: 'change'};
+	if (shape.length === 2 && isDataField(group, kind, shape[0]!)) {
+		return hasEmptyData(desired) && isOwnedByController(blame, releaseManager) ? toExtra(blame) : {as: 'change'};
 	}
 
-	const isKnown = rootTypeOf(group, kind) !== null || shape[0] === 'metadata';
-	if (standing === 'piece') {
-		return isKnown ? {as: 'change'} : extra(blame?.manager === ours ? null : blame);
+	const hasSchema = findGoType(group, kind) !== null || shape[0] === 'metadata';
+	if (category === 'piece') {
+		return hasSchema ? {as: 'change'} : toExtra(blame?.manager === releaseManager ? null : blame);
 	}
 
-	const holders = managers.filter(entry => entry.subresource !== 'status' && isHolder(entry, path));
-	const isOurs = ours !== null && holders.length > 0 && holders.every(({manager}) => manager === ours);
-	if (!isOurs || isPiece(managers, path.slice(0, -1))) {
-		return extra(isOurs || holders.length === 0 ? null : blame);
+	const owners = managers.filter(entry => entry.subresource !== 'status' && ownsFieldOrDescendant(entry, path));
+	const isOwnedByRelease = releaseManager !== null && owners.length > 0 && owners.every(({manager}) => manager === releaseManager);
+	if (!isOwnedByRelease || isOwnedAtomically(managers, path.slice(0, -1))) {
+		return toExtra(isOwnedByRelease || owners.length === 0 ? null : blame);
 	}
 
-	const isPerhapsDefault = !isKnown && holders.every(({operation}) => operation === 'Update');
-	return isPerhapsDefault || hasDefault(ground, shape) ? extra(blame, !isPerhapsDefault) : {as: 'change'};
+	const mayBeDefault = !hasSchema && owners.every(({operation}) => operation === 'Update');
+	return mayBeDefault || hasApiDefault(context, shape) ? toExtra(blame, !mayBeDefault) : {as: 'change'};
 };

@@ -1,5 +1,5 @@
-import type {HealthWord} from '../health/types.ts';
-import {compareImages, type ImageMatch} from './compare-images.ts';
+import type {HealthStatus} from '../health/types.ts';
+import {compareLiveImages, type LiveImageComparison} from './compare-images.ts';
 import type {ObjectDrift} from './types.ts';
 
 /** How closely the live resources match one revision's manifest, and how many are ready. */
@@ -17,22 +17,22 @@ export type MatchScore = {
 	/** The addresses of the matching resources, for comparing the scores of two revisions. */
 	readonly equalTo: readonly string[];
 	/** The stored and live image of every workload container. */
-	readonly images: readonly ImageMatch[];
+	readonly images: readonly LiveImageComparison[];
 	/** Whether every resource matches and is ready. `unknown` if that depends on something that could not be read. */
 	readonly whole: 'yes' | 'no' | 'unknown';
 };
 
-type Compared = Pick<ObjectDrift, 'address' | 'state' | 'health' | 'document' | 'live'>;
+type ComparedResource = Pick<ObjectDrift, 'address' | 'state' | 'health' | 'document' | 'live'>;
 
-const wordOf = ({health}: Compared): HealthWord => health?.status ?? 'unknown';
+const getHealthStatus = ({health}: ComparedResource): HealthStatus => health?.status ?? 'unknown';
 
-const wholeOf = (listed: readonly Compared[]): MatchScore['whole'] => {
-	const isAgainst = (object: Compared): boolean => (object.state !== 'equal' && object.state !== 'unknown') || ['progressing', 'failed'].includes(wordOf(object));
-	if (listed.length === 0 || listed.some(object => isAgainst(object))) {
+const checkFullyLive = (listed: readonly ComparedResource[]): MatchScore['whole'] => {
+	const isDriftedOrUnhealthy = (object: ComparedResource): boolean => (object.state !== 'equal' && object.state !== 'unknown') || ['progressing', 'failed'].includes(getHealthStatus(object));
+	if (listed.length === 0 || listed.some(object => isDriftedOrUnhealthy(object))) {
 		return 'no';
 	}
 
-	return listed.every(object => object.state === 'equal' && wordOf(object) === 'ready') ? 'yes' : 'unknown';
+	return listed.every(object => object.state === 'equal' && getHealthStatus(object) === 'ready') ? 'yes' : 'unknown';
 };
 
 /**
@@ -40,20 +40,20 @@ const wholeOf = (listed: readonly Compared[]): MatchScore['whole'] => {
  *
  * An empty manifest never counts as fully live, because there is nothing to verify.
  */
-export const matchScore = (revision: number, compared: readonly Compared[]): MatchScore => {
+export const computeMatchScore = (revision: number, compared: readonly ComparedResource[]): MatchScore => {
 	const listed = compared.filter(({state}) => state !== 'unlisted');
-	const inState = (...states: ReadonlyArray<Compared['state']>): readonly Compared[] => listed.filter(({state}) => states.includes(state));
-	const equal = inState('equal');
+	const filterByState = (...states: ReadonlyArray<ComparedResource['state']>): readonly ComparedResource[] => listed.filter(({state}) => states.includes(state));
+	const equal = filterByState('equal');
 	return {
 		revision,
 		objects: listed.length,
 		equal: equal.length,
-		differs: inState('differs', 'foreign').length,
-		missing: inState('missing').length,
-		unknown: inState('unknown').length,
-		ready: listed.filter(object => wordOf(object) === 'ready').length,
+		differs: filterByState('differs', 'foreign').length,
+		missing: filterByState('missing').length,
+		unknown: filterByState('unknown').length,
+		ready: listed.filter(object => getHealthStatus(object) === 'ready').length,
 		equalTo: equal.map(({address}) => address),
-		images: compareImages(listed),
-		whole: wholeOf(listed),
+		images: compareLiveImages(listed),
+		whole: checkFullyLive(listed),
 	};
 };

@@ -1,9 +1,9 @@
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {isSequence} from './merge-keys.ts';
+import {isOrderedList} from './merge-keys.ts';
 
 /** Matches references such as `$(HOST):80`, but not the escaped form `$$(HOST)`. */
-const refers = (item: JsonValue): boolean => {
+const referencesEnvVariable = (item: JsonValue): boolean => {
 	const value = isMapping(item) ? item['value'] ?? null : null;
 	return typeof value === 'string' && /(?:^|[^$])(?:\$\$)*\$\([\w\-.]+\)/v.test(value);
 };
@@ -12,5 +12,5 @@ const refers = (item: JsonValue): boolean => {
  * Order matters for init containers, and for environment variables that reference each other, because a variable can
  * only use those defined before it.
  */
-export const isMeantOrder = (group: string, kind: string, shape: readonly string[], stored: readonly JsonValue[]): boolean =>
-	isSequence(group, kind, shape) || (shape.at(-1) === 'env' && stored.some(item => refers(item)));
+export const isOrderSignificant = (group: string, kind: string, shape: readonly string[], stored: readonly JsonValue[]): boolean =>
+	isOrderedList(group, kind, shape) || (shape.at(-1) === 'env' && stored.some(item => referencesEnvVariable(item)));

@@ -1,14 +1,14 @@
-import {placeOf} from './folds/shapes/place-of.ts';
-import type {Place} from './folds/shapes/types.ts';
+import {findSchemaNode} from './folds/shapes/place-of.ts';
+import type {SchemaNode} from './folds/shapes/types.ts';
 
 /** How list items are identified: by merge keys, by value (sets) or by index (atomic lists). */
-export type ListForm =
+export type ListType =
 	| {readonly by: 'keys'; readonly keys: readonly string[]}
 	| {readonly by: 'value'}
 	| {readonly by: 'position'};
 
 // From `x-kubernetes-list-map-keys` in the Kubernetes 1.37.2 OpenAPI schema.
-const keyed: Readonly<Record<string, string>> = {
+const fieldsByMergeKeys: Readonly<Record<string, string>> = {
 	name: [
 		'Container.env',
 		'EphemeralContainer.env',
@@ -42,7 +42,7 @@ const keyed: Readonly<Record<string, string>> = {
 };
 
 // Fields with `x-kubernetes-list-type: set` in the OpenAPI schema.
-const sets: ReadonlySet<string> = new Set([
+const setListFields: ReadonlySet<string> = new Set([
 	'CSIDriverSpec.volumeLifecycleModes',
 	'ContainerRestartRuleOnExitCodes.values',
 	'Endpoint.addresses',
@@ -58,10 +58,10 @@ const sets: ReadonlySet<string> = new Set([
 	'VolumeMount.bindMountOptions',
 ]);
 
-const keysByField: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(keyed).flatMap(([keys, fields]) => fields.split(' ').map(field => [field, keys.split(' ')] as const)));
+const mergeKeysByField: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(fieldsByMergeKeys).flatMap(([keys, fields]) => fields.split(' ').map(field => [field, keys.split(' ')] as const)));
 
 // Types and fields with `x-kubernetes-map-type: atomic` in the OpenAPI schema.
-const pieceTypes: ReadonlySet<string> = new Set([
+const atomicMapTypes: ReadonlySet<string> = new Set([
 	'ConfigMapKeySelector',
 	'CrossVersionObjectReference',
 	'EndpointAddress',
@@ -90,7 +90,7 @@ const pieceTypes: ReadonlySet<string> = new Set([
 	'Variable',
 ]);
 
-const pieceFields: ReadonlySet<string> = new Set([
+const atomicMapFields: ReadonlySet<string> = new Set([
 	'PodSpec.nodeSelector',
 	'ReplicationControllerSpec.selector',
 	'Scheduling.nodeSelector',
@@ -98,7 +98,7 @@ const pieceFields: ReadonlySet<string> = new Set([
 ]);
 
 // Atomic lists whose order does not matter.
-const orderless: ReadonlySet<string> = new Set([
+const unorderedListFields: ReadonlySet<string> = new Set([
 	'Capabilities.add',
 	'Capabilities.drop',
 	'ClusterRole.rules',
@@ -140,12 +140,12 @@ const orderless: ReadonlySet<string> = new Set([
 	'ServiceSpec.loadBalancerSourceRanges',
 ]);
 
-const nameOf = ({type, field}: Place): string => `${type}.${field}`;
+const getQualifiedFieldName = ({type, field}: SchemaNode): string => `${type}.${field}`;
 
-const inOrder: ReadonlySet<string> = new Set(['PodSpec.initContainers']);
+const orderedListFields: ReadonlySet<string> = new Set(['PodSpec.initContainers']);
 
 /** List types inferred from `managedFields` for lists outside the built-in schema, keyed by JSON-encoded path. */
-export type ProvenLists = ReadonlyMap<string, ListForm>;
+export type InferredListTypes = ReadonlyMap<string, ListType>;
 
 /**
  * Determines a list's type from the Kubernetes 1.37.2 schema, then from `managedFields`, and defaults to atomic.
@@ -153,37 +153,37 @@ export type ProvenLists = ReadonlyMap<string, ListForm>;
  * Where server-side apply and strategic merge patch use different keys (ports with or without the protocol), the
  * server-side keys are used because they are more specific.
  */
-export const listFormOf = (group: string, kind: string, shape: readonly string[], proven: ProvenLists): ListForm => {
-	const place = placeOf(group, kind, shape);
-	const keys = place?.part === 'field' ? keysByField.get(nameOf(place)) : undefined;
+export const getListType = (group: string, kind: string, shape: readonly string[], inferredLists: InferredListTypes): ListType => {
+	const schemaNode = findSchemaNode(group, kind, shape);
+	const keys = schemaNode?.part === 'field' ? mergeKeysByField.get(getQualifiedFieldName(schemaNode)) : undefined;
 	if (keys !== undefined) {
 		return {by: 'keys', keys};
 	}
 
-	return place?.part === 'field' && sets.has(nameOf(place)) ? {by: 'value'} : proven.get(JSON.stringify(shape)) ?? {by: 'position'};
+	return schemaNode?.part === 'field' && setListFields.has(getQualifiedFieldName(schemaNode)) ? {by: 'value'} : inferredLists.get(JSON.stringify(shape)) ?? {by: 'position'};
 };
 
-export const isOrderless = (group: string, kind: string, shape: readonly string[]): boolean => {
-	const place = placeOf(group, kind, shape);
-	return place?.part === 'field' && orderless.has(nameOf(place));
+export const isUnorderedList = (group: string, kind: string, shape: readonly string[]): boolean => {
+	const schemaNode = findSchemaNode(group, kind, shape);
+	return schemaNode?.part === 'field' && unorderedListFields.has(getQualifiedFieldName(schemaNode));
 };
 
 /** Whether order matters in a list with merge keys. Init containers, for example, run in sequence. */
-export const isSequence = (group: string, kind: string, shape: readonly string[]): boolean => {
-	const place = placeOf(group, kind, shape);
-	return place?.part === 'field' && inOrder.has(nameOf(place));
+export const isOrderedList = (group: string, kind: string, shape: readonly string[]): boolean => {
+	const schemaNode = findSchemaNode(group, kind, shape);
+	return schemaNode?.part === 'field' && orderedListFields.has(getQualifiedFieldName(schemaNode));
 };
 
 /**
  * Whether a map is atomic, like a selector, where adding a key changes the whole value. A PersistentVolume's `claimRef`
  * is excluded because a controller adds keys to it.
  */
-export const isPiece = (group: string, kind: string, shape: readonly string[]): boolean => {
-	const place = placeOf(group, kind, shape);
-	if (place === null || nameOf(place) === 'PersistentVolumeSpec.claimRef') {
+export const isAtomicMap = (group: string, kind: string, shape: readonly string[]): boolean => {
+	const schemaNode = findSchemaNode(group, kind, shape);
+	if (schemaNode === null || getQualifiedFieldName(schemaNode) === 'PersistentVolumeSpec.claimRef') {
 		return false;
 	}
 
-	const {value} = place.shape;
-	return (place.part === 'field' && pieceFields.has(nameOf(place))) || (value.form === 'struct' && pieceTypes.has(value.type.split('@')[0]!));
+	const {value} = schemaNode.shape;
+	return (schemaNode.part === 'field' && atomicMapFields.has(getQualifiedFieldName(schemaNode))) || (value.form === 'struct' && atomicMapTypes.has(value.type.split('@')[0]!));
 };

@@ -1,12 +1,12 @@
 import {managedByLabel, releaseNameAnnotation, releaseNamespaceAnnotation} from './desired.ts';
 import {helmManager} from './fields/ours.ts';
-import type {Marks} from './marks.ts';
-import type {DriftWarning, Folded, ObjectDrift, RawChange} from './types.ts';
+import type {HelmOwnershipMetadata} from './marks.ts';
+import type {DriftWarning, IgnoredDifference, ObjectDrift, FieldDifference} from './types.ts';
 
-export type ReleaseName = {readonly release: string; readonly namespace: string};
+export type ExpectedOwner = {readonly release: string; readonly namespace: string};
 
 /** kubectl does not render charts, so a resource that it created was created manually. */
-const isByHand = (ours: string | null): boolean => ours?.startsWith('kubectl') ?? false;
+const isKubectlManager = (releaseManager: string | null): boolean => releaseManager?.startsWith('kubectl') ?? false;
 
 /**
  * Explains why a live resource does not belong to this release: another release owns it, or it was created manually
@@ -15,47 +15,47 @@ const isByHand = (ours: string | null): boolean => ours?.startsWith('kubectl') ?
  * Helm 3 and 4 are stricter and require the label and both annotations (`checkOwnership` in `pkg/action/validate.go`).
  * Here, partially missing metadata is reported as ordinary drift.
  */
-export const foreignBecause = ({release, namespace}: Marks, mine: ReleaseName, ours: string | null): string | null => {
+export const describeForeignOwner = ({release, namespace}: HelmOwnershipMetadata, expected: ExpectedOwner, releaseManager: string | null): string | null => {
 	if (release === null) {
-		return namespace === null && isByHand(ours) ? `The live resource has no Helm ownership metadata. It was created by ${ours!}.` : null;
+		return namespace === null && isKubectlManager(releaseManager) ? `The live resource has no Helm ownership metadata. It was created by ${releaseManager!}.` : null;
 	}
 
-	return release === mine.release && (namespace ?? mine.namespace) === mine.namespace ? null : `The live resource is owned by release ${namespace === null ? release : `${namespace}/${release}`}.`;
+	return release === expected.release && (namespace ?? expected.namespace) === expected.namespace ? null : `The live resource is owned by release ${namespace === null ? release : `${namespace}/${release}`}.`;
 };
 
-const annotationKeys: ReadonlySet<unknown> = new Set([releaseNameAnnotation, releaseNamespaceAnnotation]);
+const ownershipAnnotationKeys: ReadonlySet<unknown> = new Set([releaseNameAnnotation, releaseNamespaceAnnotation]);
 
-const isMissingAnnotation = ({path, change}: RawChange): boolean => change === 'missing' && path.length === 3 && path[1] === 'annotations' && annotationKeys.has(path[2]);
+const isMissingAnnotation = ({path, change}: FieldDifference): boolean => change === 'missing' && path.length === 3 && path[1] === 'annotations' && ownershipAnnotationKeys.has(path[2]);
 
-const isMark = (change: RawChange): boolean => isMissingAnnotation(change) || (change.path.length === 3 && change.path[1] === 'labels' && change.path[2] === managedByLabel);
+const isOwnershipChange = (change: FieldDifference): boolean => isMissingAnnotation(change) || (change.path.length === 3 && change.path[1] === 'labels' && change.path[2] === managedByLabel);
 
-const noMarks: DriftWarning = {
+const missingOwnershipWarning: DriftWarning = {
 	code: 'no-marks',
 	message: 'The live resource has no Helm ownership metadata. The next upgrade adds it if the resource is in the deployed revision, and fails otherwise. Helm 4.3 does not delete the resource on uninstall.',
 };
 
-type FoldedMarks = {readonly changes: readonly RawChange[]; readonly folded: readonly Folded[]; readonly warnings: readonly DriftWarning[]};
+type NormalizedOwnership = {readonly changes: readonly FieldDifference[]; readonly folded: readonly IgnoredDifference[]; readonly warnings: readonly DriftWarning[]};
 
 /**
  * Ignores missing ownership metadata, with a warning, if neither Helm nor kubectl manages the resource. Tools such as
  * Argo CD render a chart and apply it without that metadata.
  */
-export const foldMarks = (changes: readonly RawChange[], ours: string | null): FoldedMarks => {
-	const isUnmarked = changes.filter(change => isMissingAnnotation(change)).length === annotationKeys.size;
-	if (!isUnmarked || ours === helmManager || isByHand(ours)) {
+export const normalizeOwnership = (changes: readonly FieldDifference[], releaseManager: string | null): NormalizedOwnership => {
+	const lacksOwnership = changes.filter(change => isMissingAnnotation(change)).length === ownershipAnnotationKeys.size;
+	if (!lacksOwnership || releaseManager === helmManager || isKubectlManager(releaseManager)) {
 		return {changes, folded: [], warnings: []};
 	}
 
-	const reason = ours === null ? 'the live resource has no Helm ownership metadata and no known field manager' : `${ours} manages this resource and does not add Helm ownership metadata`;
+	const reason = releaseManager === null ? 'the live resource has no Helm ownership metadata and no known field manager' : `${releaseManager} manages this resource and does not add Helm ownership metadata`;
 	return {
-		changes: changes.filter(change => !isMark(change)),
-		folded: changes.filter(change => isMark(change)).map(change => ({...change, code: 'no-marks', reason})),
-		warnings: [noMarks],
+		changes: changes.filter(change => !isOwnershipChange(change)),
+		folded: changes.filter(change => isOwnershipChange(change)).map(change => ({...change, code: 'no-marks', reason})),
+		warnings: [missingOwnershipWarning],
 	};
 };
 
-export const stateOf = (changes: readonly RawChange[], foreign: string | null): ObjectDrift['state'] => {
-	if (foreign !== null) {
+export const getDriftState = (changes: readonly FieldDifference[], foreignOwnerMessage: string | null): ObjectDrift['state'] => {
+	if (foreignOwnerMessage !== null) {
 		return 'foreign';
 	}
 

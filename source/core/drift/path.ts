@@ -5,23 +5,23 @@ import type {JsonValue} from '../record/types.ts';
  *
  * These correspond to `f:`, `i:`, `k:` and `v:` in `managedFields` (`fieldpath` in sigs.k8s.io/structured-merge-diff).
  */
-export type Segment =
+export type FieldPathSegment =
 	| string
 	| number
 	| {readonly keys: ReadonlyArray<readonly [name: string, value: JsonValue]>}
 	| {readonly value: JsonValue};
 
 /** The path from a resource's root to a field. Keys may contain dots. */
-export type FieldPath = readonly Segment[];
+export type FieldPath = readonly FieldPathSegment[];
 
-const plainKey = /^[$A-Z_a-z][\w$\-]*$/v;
+const unquotedKeyPattern = /^[$A-Z_a-z][\w$\-]*$/v;
 
-const printScalar = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
+const formatPathScalar = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
 
-const printSegment = (segment: Segment, first: boolean): string => {
+const formatPathSegment = (segment: FieldPathSegment, isFirst: boolean): string => {
 	if (typeof segment === 'string') {
-		const key = plainKey.test(segment) ? segment : null;
-		return key === null ? `[${JSON.stringify(segment)}]` : `${first ? '' : '.'}${key}`;
+		const key = unquotedKeyPattern.test(segment) ? segment : null;
+		return key === null ? `[${JSON.stringify(segment)}]` : `${isFirst ? '' : '.'}${key}`;
 	}
 
 	if (typeof segment === 'number') {
@@ -29,15 +29,15 @@ const printSegment = (segment: Segment, first: boolean): string => {
 	}
 
 	return 'keys' in segment
-		? `[${segment.keys.map(([name, value]) => `${name}=${printScalar(value)}`).join(',')}]`
-		: `[=${printScalar(segment.value)}]`;
+		? `[${segment.keys.map(([name, value]) => `${name}=${formatPathScalar(value)}`).join(',')}]`
+		: `[=${formatPathScalar(segment.value)}]`;
 };
 
 /**
  * Formats a path for display and JSON output, such as `spec.template.spec.containers[name=api].image` or
  * `ports[port=1935,protocol=UDP]`. Keys with special characters are quoted: `labels["app.kubernetes.io/version"]`.
  */
-export const printPath = (path: FieldPath): string => path.map((segment, index) => printSegment(segment, index === 0)).join('');
+export const formatFieldPath = (path: FieldPath): string => path.map((segment, index) => formatPathSegment(segment, index === 0)).join('');
 
 /** Whether `path` equals or starts with `prefix`. Segments are compared literally. */
-export const isAround = (around: FieldPath, path: FieldPath): boolean => around.length <= path.length && around.every((segment, index) => JSON.stringify(segment) === JSON.stringify(path[index]));
+export const isPathPrefix = (prefix: FieldPath, path: FieldPath): boolean => prefix.length <= path.length && prefix.every((segment, index) => JSON.stringify(segment) === JSON.stringify(path[index]));

@@ -1,13 +1,13 @@
-import type {ManagedEntry} from './fields/types.ts';
-import type {ListForm, ProvenLists} from './merge-keys.ts';
-import type {FieldPath, Segment} from './path.ts';
+import type {ManagedFieldsEntry} from './fields/types.ts';
+import type {ListType, InferredListTypes} from './merge-keys.ts';
+import type {FieldPath, FieldPathSegment} from './path.ts';
 
-const formOf = (segment: Exclude<Segment, string | number>): ListForm => 'keys' in segment
+const inferSegmentListType = (segment: Exclude<FieldPathSegment, string | number>): ListType => 'keys' in segment
 	? {by: 'keys', keys: segment.keys.map(([name]) => name)}
 	: {by: 'value'};
 
 /** Records the type of every keyed list or set along a path. */
-const addLists = (lists: Map<string, ListForm>, path: FieldPath): void => {
+const addListTypes = (lists: Map<string, ListType>, path: FieldPath): void => {
 	const shape: string[] = [];
 	for (const segment of path) {
 		if (typeof segment === 'string') {
@@ -17,7 +17,7 @@ const addLists = (lists: Map<string, ListForm>, path: FieldPath): void => {
 
 		const key = JSON.stringify(shape);
 		if (typeof segment !== 'number' && !lists.has(key)) {
-			lists.set(key, formOf(segment));
+			lists.set(key, inferSegmentListType(segment));
 		}
 
 		shape.push('[]');
@@ -25,10 +25,10 @@ const addLists = (lists: Map<string, ListForm>, path: FieldPath): void => {
 };
 
 /** Infers list types from `managedFields`, which works for custom resources without permission to read the CRD. */
-export const provenLists = (entries: readonly ManagedEntry[]): ProvenLists => {
-	const lists = new Map<string, ListForm>();
+export const inferListTypes = (entries: readonly ManagedFieldsEntry[]): InferredListTypes => {
+	const lists = new Map<string, ListType>();
 	for (const path of entries.flatMap(entry => entry.paths())) {
-		addLists(lists, path);
+		addListTypes(lists, path);
 	}
 
 	return lists;

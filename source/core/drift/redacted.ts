@@ -1,17 +1,17 @@
 import type {ManifestDocument} from '../manifest/types.ts';
 import {isMapping} from '../record/json-kinds.ts';
-import {sameValue} from '../record/same-value.ts';
+import {isJsonEqual} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import {redactedWhole} from '../redact/redacted-whole.ts';
+import {createRedactedLookup} from '../redact/redacted-whole.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {placeAt, valueAt} from './fields/steps.ts';
-import type {FieldPath, Segment} from './path.ts';
+import {resolveFieldPath, lookupField} from './fields/steps.ts';
+import type {FieldPath, FieldPathSegment} from './path.ts';
 import type {ObjectDrift} from './types.ts';
 
 /**
  * Wraps a value in its parent. List items keep their merge keys, because an env value is redacted based on its name.
  */
-const around = (inner: JsonValue, segment: Segment): JsonValue => {
+const wrapInSegment = (inner: JsonValue, segment: FieldPathSegment): JsonValue => {
 	if (typeof segment === 'string') {
 		return {[segment]: inner};
 	}
@@ -21,7 +21,7 @@ const around = (inner: JsonValue, segment: Segment): JsonValue => {
 	return [item];
 };
 
-const inside = (value: JsonValue, segment: Segment): JsonValue => {
+const unwrapSegment = (value: JsonValue, segment: FieldPathSegment): JsonValue => {
 	if (typeof segment === 'string') {
 		return isMapping(value) ? value[segment] ?? null : null;
 	}
@@ -33,42 +33,42 @@ const inside = (value: JsonValue, segment: Segment): JsonValue => {
  * Redacts a value that is not in the document, such as one added by Helm or rewritten by the API server, by placing it
  * at its path in an otherwise empty resource.
  */
-const redactedAlone = (redactor: Pick<Redactor, 'json'>, {apiVersion, kind}: Named, path: FieldPath, value: JsonValue): JsonValue => {
-	let whole: JsonValue = value;
+const redactDetachedValue = (redactor: Pick<Redactor, 'json'>, {apiVersion, kind}: ResourceTypeMeta, path: FieldPath, value: JsonValue): JsonValue => {
+	let root: JsonValue = value;
 	for (const segment of path.toReversed()) {
-		whole = around(whole, segment);
+		root = wrapInSegment(root, segment);
 	}
 
-	let redacted = redactor.json({apiVersion, kind, ...isMapping(whole) && whole});
+	let redacted = redactor.json({apiVersion, kind, ...isMapping(root) && root});
 	for (const segment of path) {
-		redacted = inside(redacted, segment);
+		redacted = unwrapSegment(redacted, segment);
 	}
 
 	return redacted;
 };
 
-type Named = Pick<ObjectDrift, 'apiVersion' | 'kind'>;
+type ResourceTypeMeta = Pick<ObjectDrift, 'apiVersion' | 'kind'>;
 
-type ShownObject = Named & {readonly document: Pick<ManifestDocument, 'value'> | null; readonly live: JsonValue};
+type RedactableResource = ResourceTypeMeta & {readonly document: Pick<ManifestDocument, 'value'> | null; readonly live: JsonValue};
 
-export type RedactedField = (path: FieldPath, value: JsonValue) => JsonValue;
+export type FieldRedactor = (path: FieldPath, value: JsonValue) => JsonValue;
 
-export type RedactedObject = {readonly stored: RedactedField; readonly live: RedactedField};
+export type DriftRedactors = {readonly stored: FieldRedactor; readonly live: FieldRedactor};
 
-const redactedSide = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: Named, whole: JsonValue): RedactedField => {
-	const part = redactedWhole(redactor, whole, []);
+const createFieldRedactor = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: ResourceTypeMeta, root: JsonValue): FieldRedactor => {
+	const redactAtPath = createRedactedLookup(redactor, root, []);
 	return (path, value) => {
 		if (value === null) {
 			return null;
 		}
 
-		const place = placeAt(whole, path);
-		if (place !== null && sameValue(valueAt(whole, path)!.value, value)) {
-			return part(place, value);
+		const resolvedPath = resolveFieldPath(root, path);
+		if (resolvedPath !== null && isJsonEqual(lookupField(root, path)!.value, value)) {
+			return redactAtPath(resolvedPath, value);
 		}
 
 		// Without merge keys or sibling fields there is no way to tell whether the value is a secret, so hide it.
-		return typeof value === 'string' && path.some(segment => typeof segment === 'number') ? redactor.fingerprint(value) : redactedAlone(redactor, object, path, value);
+		return typeof value === 'string' && path.some(segment => typeof segment === 'number') ? redactor.fingerprint(value) : redactDetachedValue(redactor, object, path, value);
 	};
 };
 
@@ -76,7 +76,7 @@ const redactedSide = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: 
  * Creates functions that redact stored and live field values in the context of the whole resource, so that Secret data
  * and env values become comparable fingerprints. Each side is redacted once, on first use.
  */
-export const redactedSides = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: ShownObject): RedactedObject => ({
-	stored: redactedSide(redactor, object, object.document?.value ?? null),
-	live: redactedSide(redactor, object, object.live),
+export const createDriftRedactors = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, object: RedactableResource): DriftRedactors => ({
+	stored: createFieldRedactor(redactor, object, object.document?.value ?? null),
+	live: createFieldRedactor(redactor, object, object.live),
 });

@@ -1,37 +1,37 @@
-import {groupOf} from '../manifest/address.ts';
+import {getApiGroup} from '../manifest/address.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {compareObjects, textOf, type Comparison, type Sides} from './compare.ts';
+import {compareObjects, getStringField, type ObjectComparison, type ComparisonInput} from './compare.ts';
 import type {Difference} from './difference.ts';
-import {valueAt} from './fields/steps.ts';
-import {foldDifference} from './fold-difference.ts';
-import {asServed} from './next/as-served.ts';
-import {isHolder} from './next/claims.ts';
-import {isAround, type FieldPath} from './path.ts';
-import {provenLists} from './proven-lists.ts';
-import type {Folded, RawChange} from './types.ts';
-import {createWalk} from './walk.ts';
+import {lookupField} from './fields/steps.ts';
+import {normalizeDifference} from './fold-difference.ts';
+import {encodeStringData} from './next/as-served.ts';
+import {ownsFieldOrDescendant} from './next/claims.ts';
+import {isPathPrefix, type FieldPath} from './path.ts';
+import {inferListTypes} from './proven-lists.ts';
+import type {IgnoredDifference, FieldDifference} from './types.ts';
+import {createDifferenceWalker} from './walk.ts';
 
-const serversOwn: ReadonlySet<string> = new Set(['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid']);
+const serverMetadataKeys: ReadonlySet<string> = new Set(['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid']);
 
 /** Removes the status and the metadata that can change on any write, including a dry run. */
-const withoutServersOwn = (answer: Readonly<Record<string, JsonValue>>): JsonValue => {
-	const {status: _status, metadata = null, ...rest} = answer;
-	return {...rest, metadata: isMapping(metadata) ? Object.fromEntries(Object.entries(metadata).filter(([name]) => !serversOwn.has(name))) : metadata};
+const omitServerFields = (object: Readonly<Record<string, JsonValue>>): JsonValue => {
+	const {status: _status, metadata = null, ...rest} = object;
+	return {...rest, metadata: isMapping(metadata) ? Object.fromEntries(Object.entries(metadata).filter(([name]) => !serverMetadataKeys.has(name))) : metadata};
 };
 
-const isOnOneWay = (one: FieldPath, other: FieldPath): boolean => isAround(one, other) || isAround(other, one);
+const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean => isPathPrefix(path, other) || isPathPrefix(other, path);
 
-const touches = (changes: readonly RawChange[], {path}: RawChange): boolean => changes.some(other => isOnOneWay(other.path, path));
+const overlapsAnyChange = (changes: readonly FieldDifference[], {path}: FieldDifference): boolean => changes.some(other => isOverlappingPath(other.path, path));
 
 /** Whether the document has the field, or its closest existing ancestor is a list. */
-const reaches = (document: JsonValue, path: FieldPath): boolean => {
+const declaresPath = (document: JsonValue, path: FieldPath): boolean => {
 	let {length} = path;
-	while (length > 0 && valueAt(document, path.slice(0, length)) === null) {
+	while (length > 0 && lookupField(document, path.slice(0, length)) === null) {
 		length--;
 	}
 
-	return length === path.length || Array.isArray(valueAt(document, path.slice(0, length))?.value ?? null);
+	return length === path.length || Array.isArray(lookupField(document, path.slice(0, length))?.value ?? null);
 };
 
 /**
@@ -44,47 +44,47 @@ const reaches = (document: JsonValue, path: FieldPath): boolean => {
  *
  * Verified on Helm 3.22.0 and 4.3.1: the dry run equals the live state after an install, upgrade or rollback.
  */
-export const compareByServer = (sides: Sides, forced: JsonValue): Comparison => {
-	const {desired, live, managers, folds} = sides;
-	const local = compareObjects(sides);
-	if (!isMapping(forced)) {
+export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValue): ObjectComparison => {
+	const {desired, live, managers, normalizers} = input;
+	const local = compareObjects(input);
+	if (!isMapping(dryRunResult)) {
 		return local;
 	}
 
-	const {ours} = local;
-	const [apiVersion, kind] = [textOf(desired, 'apiVersion'), textOf(desired, 'kind')];
-	const ground = {group: groupOf(apiVersion), kind, proven: provenLists(managers)};
-	const stored = ground.group === '' ? asServed(desired) : desired;
-	const isOurs = (path: FieldPath): boolean => reaches(stored, path) || (ours !== null && managers.some(entry => entry.manager === ours && isHolder(entry, path)));
+	const {releaseManager} = local;
+	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
+	const schemaContext = {group: getApiGroup(apiVersion), kind, proven: inferListTypes(managers)};
+	const stored = schemaContext.group === '' ? encodeStringData(desired) : desired;
+	const isReleaseField = (path: FieldPath): boolean => declaresPath(stored, path) || (releaseManager !== null && managers.some(entry => entry.manager === releaseManager && ownsFieldOrDescendant(entry, path)));
 
-	const changes: RawChange[] = [];
-	const folded: Folded[] = [];
-	for (const effect of createWalk(ground).walk(withoutServersOwn(forced), live)) {
+	const changes: FieldDifference[] = [];
+	const ignored: IgnoredDifference[] = [];
+	for (const effect of createDifferenceWalker(schemaContext).walk(omitServerFields(dryRunResult), live)) {
 		const {path} = effect.change;
-		const difference: Difference = {...effect, change: {...effect.change, stored: valueAt(stored, path)?.value ?? effect.change.stored}};
+		const difference: Difference = {...effect, change: {...effect.change, stored: lookupField(stored, path)?.value ?? effect.change.stored}};
 		const {change} = difference;
-		const found = foldDifference(difference, {...sides, ...ground, apiVersion, ours}, folds);
+		const found = normalizeDifference(difference, {...input, ...schemaContext, apiVersion, releaseManager}, normalizers);
 		if (found !== null) {
-			folded.push(found);
-		} else if (isOurs(path) || touches(local.changes, change)) {
+			ignored.push(found);
+		} else if (isReleaseField(path) || overlapsAnyChange(local.changes, change)) {
 			changes.push(change);
 		} else {
-			folded.push({...change, code: 'server-writes', reason: 'the API server or a webhook changes this on every apply'});
+			ignored.push({...change, code: 'server-writes', reason: 'the API server or a webhook changes this on every apply'});
 		}
 	}
 
-	const told = [...changes, ...folded];
-	const left = local.changes.filter(change => !touches(told, change));
+	const reported = [...changes, ...ignored];
+	const localOnlyChanges = local.changes.filter(change => !overlapsAnyChange(reported, change));
 	// An apply ignores stored nulls, so an unchanged dry run proves nothing about those fields.
-	const isUnseen = ({change, stored: want}: RawChange): boolean => change === 'extra' || want === null;
+	const isInvisibleToDryRun = ({change, stored: storedValue}: FieldDifference): boolean => change === 'extra' || storedValue === null;
 	return {
 		...local,
-		changes: [...changes, ...left.filter(change => isUnseen(change))],
+		changes: [...changes, ...localOnlyChanges.filter(change => isInvisibleToDryRun(change))],
 		folded: [
-			...local.folded.filter(change => !touches(told, change)),
-			...folded,
-			...left.filter(change => !isUnseen(change)).map(change => ({...change, code: 'dry-run', reason: 'the values are equivalent: a server-side dry run leaves this field unchanged'})),
+			...local.folded.filter(change => !overlapsAnyChange(reported, change)),
+			...ignored,
+			...localOnlyChanges.filter(change => !isInvisibleToDryRun(change)).map(change => ({...change, code: 'dry-run', reason: 'the values are equivalent: a server-side dry run leaves this field unchanged'})),
 		],
-		extras: local.extras.filter(({path}) => !changes.some(change => isOnOneWay(change.path, path))),
+		extras: local.extras.filter(({path}) => !changes.some(change => isOverlappingPath(change.path, path))),
 	};
 };

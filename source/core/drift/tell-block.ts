@@ -1,36 +1,36 @@
 import type {Health} from '../health/types.ts';
-import {told, type ToldLine, type ToldRole} from '../print/told.ts';
+import {createStyledLine, type StyledLine, type LineStyle} from '../print/told.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {counted} from '../text/plural.ts';
-import {redactedSides} from './redacted.ts';
-import {changeLines, extraLines, foldLines} from './tell-change.ts';
-import {healthLines, healthRoles, isSick, podLine, sickLines} from './tell-health.ts';
-import type {ObjectDrift, ObjectState} from './types.ts';
+import {formatCount} from '../text/plural.ts';
+import {createDriftRedactors} from './redacted.ts';
+import {formatDriftChange, formatExtraField, formatIgnoredDifference} from './tell-change.ts';
+import {formatHealthLines, healthStatusStyles, isFailedOrProgressing, formatPodLine, formatHealthDetails} from './tell-health.ts';
+import type {ObjectDrift, DriftState} from './types.ts';
 
-export const stateRoles: Readonly<Record<ObjectState, ToldRole>> = {
+export const driftStateStyles: Readonly<Record<DriftState, LineStyle>> = {
 	equal: 'good', differs: 'attention', missing: 'bad', foreign: 'bad', unlisted: 'attention', unknown: 'quiet',
 };
 
 /** A collapsible section for one resource. `body` is always visible, and `hidden` appears when it is expanded. */
-export type ToldBlock = {
+export type ResourceSection = {
 	readonly address: string;
 	/** The short status shown in the heading. */
-	readonly word: string;
+	readonly label: string;
 	/** The counts shown in the heading, such as `2 fields, 5 ignored`. May be empty. */
 	readonly counts: string;
-	readonly role: ToldRole;
+	readonly role: LineStyle;
 	/** Whether the resource as a whole needs attention, as opposed to individual fields. */
 	readonly change: boolean;
-	readonly body: readonly ToldLine[];
-	readonly hidden: readonly ToldLine[];
+	readonly body: readonly StyledLine[];
+	readonly hidden: readonly StyledLine[];
 };
 
-const listed = (...parts: ReadonlyArray<string | null>): string => parts.filter(part => part !== null).join(', ');
+const joinWithCommas = (...parts: ReadonlyArray<string | null>): string => parts.filter(part => part !== null).join(', ');
 
-function linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLine[]): readonly ToldLine[] {
-	const lines: ToldLine[] = [];
-	for (const thing of things) {
-		lines.push(...tell(thing));
+function formatEach<T>(items: readonly T[], format: (item: T) => readonly StyledLine[]): readonly StyledLine[] {
+	const lines: StyledLine[] = [];
+	for (const item of items) {
+		lines.push(...format(item));
 	}
 
 	return lines;
@@ -40,73 +40,73 @@ function linesOf<T>(things: readonly T[], tell: (thing: T) => readonly ToldLine[
  * Builds the drift section for a resource. Ignored differences and fields added by others are slow to format, so they
  * are included only if `isExpanded` is set. The live resource must already be registered with the redactor.
  */
-export function driftBlock(object: ObjectDrift, redactor: Redactor, unfolded: boolean): ToldBlock {
+export function buildDriftSection(object: ObjectDrift, redactor: Redactor, isExpanded: boolean): ResourceSection {
 	const {address, state, why, changes, warnings, folded, extras, health} = object;
-	const sides = redactedSides(redactor, object);
-	const differing = linesOf(changes, change => changeLines(change, sides));
-	const harmless = unfolded ? linesOf(folded, fold => foldLines(fold, sides)) : [];
-	const added = unfolded ? linesOf(extras, extra => extraLines(extra, sides)) : [];
-	const fields = changes.filter(({path}) => path.length > 0).length;
+	const redactors = createDriftRedactors(redactor, object);
+	const driftLines = formatEach(changes, change => formatDriftChange(change, redactors));
+	const ignoredLines = isExpanded ? formatEach(folded, difference => formatIgnoredDifference(difference, redactors)) : [];
+	const addedLines = isExpanded ? formatEach(extras, extra => formatExtraField(extra, redactors)) : [];
+	const fieldCount = changes.filter(({path}) => path.length > 0).length;
 	return {
 		address,
-		word: state,
-		counts: listed(
-			fields === 0 ? null : counted(fields, 'field'),
+		label: state,
+		counts: joinWithCommas(
+			fieldCount === 0 ? null : formatCount(fieldCount, 'field'),
 			folded.length === 0 ? null : `${folded.length} ignored`,
 			extras.length === 0 ? null : `${extras.length} added by others`,
 		),
-		role: stateRoles[state],
-		change: fields < changes.length || state === 'unknown',
+		role: driftStateStyles[state],
+		change: fieldCount < changes.length || state === 'unknown',
 		body: [
-			...why === null ? [] : [told(`  ${why}`)],
-			...differing,
-			...warnings.map(({message}) => told(`  warning: ${message}`, 'attention')),
-			...health !== null && isSick(object) ? healthLines(health) : [],
+			...why === null ? [] : [createStyledLine(`  ${why}`)],
+			...driftLines,
+			...warnings.map(({message}) => createStyledLine(`  warning: ${message}`, 'attention')),
+			...health !== null && isFailedOrProgressing(object) ? formatHealthLines(health) : [],
 		],
-		hidden: [...harmless, ...added],
+		hidden: [...ignoredLines, ...addedLines],
 	};
 }
 
 /** Counts the pods for the heading and lists the ready ones for the expanded view. */
-const podsOf = (health: Health | null): Pick<ToldBlock, 'counts' | 'hidden'> => {
+const summarizePods = (health: Health | null): Pick<ResourceSection, 'counts' | 'hidden'> => {
 	const pods = health?.pods ?? [];
 	const ready = pods.filter(({reason}) => reason === null);
-	const sick = pods.length - ready.length;
-	const further = Math.max((health?.podCount ?? 0) - pods.length, 0);
-	const folded = ready.length + further;
+	const notReadyCount = pods.length - ready.length;
+	const uncheckedCount = Math.max((health?.podCount ?? 0) - pods.length, 0);
+	const folded = ready.length + uncheckedCount;
 	return {
-		counts: listed(sick === 0 ? null : `${counted(sick, 'pod')} not ready`, folded === 0 ? null : `${counted(folded, sick === 0 ? 'pod' : 'other pod')} hidden`),
-		hidden: [...ready.map(pod => podLine(pod)), ...further === 0 ? [] : [told(`    and ${counted(further, 'more pod')} (not checked)`, 'quiet')]],
+		counts: joinWithCommas(notReadyCount === 0 ? null : `${formatCount(notReadyCount, 'pod')} not ready`, folded === 0 ? null : `${formatCount(folded, notReadyCount === 0 ? 'pod' : 'other pod')} hidden`),
+		hidden: [...ready.map(pod => formatPodLine(pod)), ...uncheckedCount === 0 ? [] : [createStyledLine(`    and ${formatCount(uncheckedCount, 'more pod')} (not checked)`, 'quiet')]],
 	};
 };
 
 /** Builds the health section for a resource, with its pods, warning events and logs. Ready pods are collapsed. */
-export const liveBlock = ({address, state, why, health}: ObjectDrift): ToldBlock => {
-	const isThere = state === 'equal' || state === 'differs';
+export const buildHealthSection = ({address, state, why, health}: ObjectDrift): ResourceSection => {
+	const isPresent = state === 'equal' || state === 'differs';
 	const status = health?.status ?? 'unknown';
-	const {counts, hidden} = podsOf(health);
+	const {counts, hidden} = summarizePods(health);
 	const reason = health?.reason ?? null;
 	return {
 		address,
-		word: isThere ? status : listed(state, health?.status ?? null),
+		label: isPresent ? status : joinWithCommas(state, health?.status ?? null),
 		counts,
-		role: isThere ? healthRoles[status] : stateRoles[state],
-		change: state === 'missing' || isSick({health}),
+		role: isPresent ? healthStatusStyles[status] : driftStateStyles[state],
+		change: state === 'missing' || isFailedOrProgressing({health}),
 		body: [
-			...why === null ? [] : [told(`  ${why}`)],
-			...reason === null ? [] : [told(`  ${reason}`)],
-			...health === null ? [] : sickLines(health),
+			...why === null ? [] : [createStyledLine(`  ${why}`)],
+			...reason === null ? [] : [createStyledLine(`  ${reason}`)],
+			...health === null ? [] : formatHealthDetails(health),
 		],
 		hidden,
 	};
 };
 
-const isTold = ({change, body}: ToldBlock): boolean => change || body.length > 0;
+const needsAttention = ({change, body}: ResourceSection): boolean => change || body.length > 0;
 
 /** Moves sections that have something to report to the front, otherwise preserving the order. */
-export const toldFirst = <T extends ToldBlock>(blocks: readonly T[]): readonly T[] => [...blocks.filter(block => isTold(block)), ...blocks.filter(block => !isTold(block))];
+export const sortSectionsByAttention = <T extends ResourceSection>(blocks: readonly T[]): readonly T[] => [...blocks.filter(block => needsAttention(block)), ...blocks.filter(block => !needsAttention(block))];
 
 const healthOrder: readonly string[] = ['failed', 'progressing', 'unknown', 'ready'];
 
 /** Returns a sort key that puts missing resources first, followed by the least healthy. */
-export const healthRank = ({state, health}: Pick<ObjectDrift, 'state' | 'health'>): number => state === 'missing' ? -1 : healthOrder.indexOf(health?.status ?? 'unknown');
+export const getHealthRank = ({state, health}: Pick<ObjectDrift, 'state' | 'health'>): number => state === 'missing' ? -1 : healthOrder.indexOf(health?.status ?? 'unknown');

@@ -5,7 +5,7 @@ import type {JsonValue} from '../record/types.ts';
 import type {FieldPath} from './path.ts';
 
 /** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
-export type ChangeWord = 'changed' | 'missing' | 'extra';
+export type DriftChangeType = 'changed' | 'missing' | 'extra';
 
 /**
  * How a live resource compares with the stored manifest.
@@ -14,42 +14,42 @@ export type ChangeWord = 'changed' | 'missing' | 'extra';
  * - `unlisted`: has this release's ownership metadata but is not in the manifest.
  * - `unknown`: could not be read.
  */
-export type ObjectState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted' | 'unknown';
+export type DriftState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted' | 'unknown';
 
-export type OutcomeWord = 'restored' | 'survives' | 'fails' | 'unknown';
+export type ApplyOutcomeStatus = 'restored' | 'survives' | 'fails' | 'unknown';
 
 /** The predicted effect of an upgrade or rollback on a difference, with a one-sentence reason. */
-export type Outcome = {readonly outcome: OutcomeWord; readonly reason: string};
+export type ApplyOutcome = {readonly outcome: ApplyOutcomeStatus; readonly reason: string};
 
 /** The field manager responsible for a live value. A property is null if `managedFields` does not provide it. */
-export type Blame = {
+export type FieldOwner = {
 	readonly manager: string | null;
 	readonly operation: string | null;
 	readonly subresource: string | null;
 	/** The RFC 3339 timestamp reported by the API server. */
 	readonly time: string | null;
 	/** A display label such as `kubectl edit`, or null for an unrecognized field manager. */
-	readonly words: string | null;
+	readonly label: string | null;
 };
 
 /** A field whose stored and live values differ. The value is null on a side that lacks the field. */
-export type RawChange = {
+export type FieldDifference = {
 	readonly path: FieldPath;
-	readonly change: ChangeWord;
+	readonly change: DriftChangeType;
 	readonly stored: JsonValue;
 	readonly live: JsonValue;
 };
 
 /** A difference that is not drift. `code` identifies the normalizer that matched it. */
-export type Folded = RawChange & {readonly code: string; readonly reason: string};
+export type IgnoredDifference = FieldDifference & {readonly code: string; readonly reason: string};
 
 /** A live-only field added by another field manager. It is reported but does not count as drift. */
-export type Extra = {readonly path: FieldPath; readonly live: JsonValue; readonly blame: Blame | null};
+export type ExtraField = {readonly path: FieldPath; readonly live: JsonValue; readonly blame: FieldOwner | null};
 
 /** A drifted field with its owner and the predicted effect of the next upgrade or rollback. */
-export type Change = RawChange & {
-	readonly blame: Blame | null;
-	readonly next: {readonly upgrade: Outcome; readonly rollback: Outcome};
+export type DriftChange = FieldDifference & {
+	readonly blame: FieldOwner | null;
+	readonly next: {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
 };
 
 /** A risk that is not drift, such as `duplicate-env`. */
@@ -65,12 +65,12 @@ export type ObjectDrift = {
 	/** Null for a cluster-scoped resource. */
 	readonly namespace: string | null;
 	readonly name: string;
-	readonly state: ObjectState;
+	readonly state: DriftState;
 	/** Explains the state. Null for `equal` and `differs`. */
 	readonly why: string | null;
-	readonly changes: readonly Change[];
-	readonly folded: readonly Folded[];
-	readonly extras: readonly Extra[];
+	readonly changes: readonly DriftChange[];
+	readonly folded: readonly IgnoredDifference[];
+	readonly extras: readonly ExtraField[];
 	readonly warnings: readonly DriftWarning[];
 	/** Can differ from the report's method, for example if a webhook rejects the dry run for this resource. */
 	readonly method: 'local' | 'server';
@@ -96,7 +96,7 @@ export type DriftSummary = {
 };
 
 /** The effect of one ignore rule. `folded` counts the differences it ignored; if there are none, `idle` says why. */
-export type RuleUse = {
+export type IgnoreRuleUsage = {
 	/** The rule's position in the list, starting at 1. */
 	readonly number: number;
 	readonly line: number;
@@ -116,7 +116,7 @@ export type DriftReport = {
 	readonly summary: DriftSummary;
 	/** The config file that the ignore rules came from, or null if there is none. */
 	readonly rulesFile: string | null;
-	readonly rules: readonly RuleUse[];
+	readonly rules: readonly IgnoreRuleUsage[];
 	/** What could not be read, with the missing RBAC permission if that was the cause. */
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

@@ -1,10 +1,10 @@
-import {addressOf} from '../manifest/address.ts';
-import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
+import {formatResourceAddress} from '../manifest/address.ts';
+import {isApiObject, getObjectField, getStringField} from '../object/api-value.ts';
 import {isMapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** A live resource that has the release's ownership metadata but is not in its manifest. */
-export type Unlisted = {
+export type UnlistedResource = {
 	readonly address: string;
 	readonly apiVersion: string;
 	readonly kind: string;
@@ -20,14 +20,14 @@ const hasController = (metadata: Readonly<Record<string, unknown>>): boolean => 
  *
  * Resources with a controller, such as Pods and ReplicaSets, are skipped because they only inherit the metadata.
  */
-export const unlistedObjects = (marked: readonly JsonValue[], listed: ReadonlySet<string>): readonly Unlisted[] => marked.filter(object => isMapping(object)).flatMap(object => {
-	const metadata = objectAt(object, 'metadata');
-	const named = {
-		apiVersion: textAt(object, 'apiVersion') ?? '',
-		kind: textAt(object, 'kind') ?? '',
-		namespace: textAt(metadata, 'namespace'),
-		name: textAt(metadata, 'name') ?? '',
+export const findUnlistedResources = (ownedResources: readonly JsonValue[], storedAddresses: ReadonlySet<string>): readonly UnlistedResource[] => ownedResources.filter(object => isMapping(object)).flatMap(object => {
+	const metadata = getObjectField(object, 'metadata');
+	const identity = {
+		apiVersion: getStringField(object, 'apiVersion') ?? '',
+		kind: getStringField(object, 'kind') ?? '',
+		namespace: getStringField(metadata, 'namespace'),
+		name: getStringField(metadata, 'name') ?? '',
 	};
-	const address = addressOf(named);
-	return listed.has(address) || hasController(metadata) ? [] : [{...named, address, live: object}];
+	const address = formatResourceAddress(identity);
+	return storedAddresses.has(address) || hasController(metadata) ? [] : [{...identity, address, live: object}];
 });

@@ -1,26 +1,26 @@
 import {isList, isMapping, type Mapping} from '../record/json-kinds.ts';
-import {sameValue} from '../record/same-value.ts';
+import {isJsonEqual} from '../record/same-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {Difference, Duplicate, Standing} from './difference.ts';
-import {rootTypeOf} from './folds/shapes/kinds.ts';
-import {isDataName} from './judge-extra.ts';
-import {matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type Match, type Matches} from './match-items.ts';
-import {isMeantOrder} from './meant-order.ts';
-import {isOrderless, isPiece, listFormOf, type ProvenLists} from './merge-keys.ts';
+import type {Difference, DuplicateListItem, DifferenceCategory} from './difference.ts';
+import {findGoType} from './folds/shapes/kinds.ts';
+import {isDataField} from './judge-extra.ts';
+import {matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type ListItemMatch, type ListMatchResult} from './match-items.ts';
+import {isOrderSignificant} from './meant-order.ts';
+import {isUnorderedList, isAtomicMap, getListType, type InferredListTypes} from './merge-keys.ts';
 import type {FieldPath} from './path.ts';
 
 /** The information needed to look up a resource's list and map types. */
-export type Ground = {readonly group: string; readonly kind: string; readonly proven: ProvenLists};
+export type SchemaContext = {readonly group: string; readonly kind: string; readonly proven: InferredListTypes};
 
-type Spot = {
+type WalkPosition = {
 	readonly path: FieldPath;
 	readonly shape: readonly string[];
 	/** Whether this position is inside an atomic value. */
 	readonly within: boolean;
 };
 
-const names: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace', 'metadata.generateName']);
-const servers: ReadonlySet<string> = new Set([
+const identityFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace', 'metadata.generateName']);
+const serverManagedFields: ReadonlySet<string> = new Set([
 	'status',
 	'metadata.creationTimestamp',
 	'metadata.deletionGracePeriodSeconds',
@@ -33,112 +33,112 @@ const servers: ReadonlySet<string> = new Set([
 ]);
 
 /** Treats an explicit null like a missing key, as the API server does. */
-const held = (mapping: Mapping, key: string): JsonValue => Object.hasOwn(mapping, key) ? mapping[key]! : null;
+const getOwnValue = (mapping: Mapping, key: string): JsonValue => Object.hasOwn(mapping, key) ? mapping[key]! : null;
 
-const difference = (spot: Spot, [stored, live]: readonly [JsonValue, JsonValue], [storedParent, liveParent]: readonly [JsonValue, JsonValue], standing: Standing): Difference => ({
+const createDifference = (position: WalkPosition, [stored, live]: readonly [JsonValue, JsonValue], [storedParent, liveParent]: readonly [JsonValue, JsonValue], category: DifferenceCategory): Difference => ({
 	change: {
-		path: spot.path,
+		path: position.path,
 		change: stored === null ? 'extra' : (live === null ? 'missing' : 'changed'),
 		stored,
 		live,
 	},
 	storedParent,
 	liveParent,
-	shape: spot.shape,
-	standing,
+	shape: position.shape,
+	relation: category,
 });
 
-export const createWalk = ({group, kind, proven}: Ground) => {
-	const duplicates: Duplicate[] = [];
-	const isKnown = rootTypeOf(group, kind) !== null;
+export const createDifferenceWalker = ({group, kind, proven: inferredLists}: SchemaContext) => {
+	const duplicates: DuplicateListItem[] = [];
+	const hasSchema = findGoType(group, kind) !== null;
 
 	/**
 	 * Whether a stored null resets a scalar to its default. Custom resources are excluded: their defaults are unknown.
 	 */
-	const isMeantNull = (shape: readonly string[], have: JsonValue): boolean => !isMapping(have) && !isList(have) && (isKnown || shape[0] === 'metadata');
+	const isResetToDefault = (shape: readonly string[], liveValue: JsonValue): boolean => !isMapping(liveValue) && !isList(liveValue) && (hasSchema || shape[0] === 'metadata');
 
 	/** Labels, annotations and data are compared key by key, even if one side lacks the whole map. */
-	const isCollection = (shape: readonly string[]): boolean => shape.length === 2
+	const isComparedPerKey = (shape: readonly string[]): boolean => shape.length === 2
 		? shape[0] === 'metadata' && (shape[1] === 'labels' || shape[1] === 'annotations')
-		: shape.length === 1 && isDataName(group, kind, shape[0]!);
+		: shape.length === 1 && isDataField(group, kind, shape[0]!);
 
 	/** Skips identity fields, fields missing on both sides, and fields that only the API server writes. */
-	const isSilent = (place: string, want: JsonValue, have: JsonValue, isNull: boolean): boolean => names.has(place) || (want === null && (have === null || (servers.has(place) && !isNull)));
+	const shouldSkip = (dottedPath: string, storedValue: JsonValue, liveValue: JsonValue, isNull: boolean): boolean => identityFields.has(dottedPath) || (storedValue === null && (liveValue === null || (serverManagedFields.has(dottedPath) && !isNull)));
 
-	const into = (spot: Spot, key: string): Spot => ({...spot, path: [...spot.path, key], shape: [...spot.shape, key]});
+	const descend = (position: WalkPosition, key: string): WalkPosition => ({...position, path: [...position.path, key], shape: [...position.shape, key]});
 
-	function * values(stored: JsonValue, live: JsonValue, spot: Spot, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
+	function * walkValues(stored: JsonValue, live: JsonValue, position: WalkPosition, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
 		if (isMapping(stored) && isMapping(live)) {
-			yield * mappings(stored, live, {...spot, within: spot.within || isPiece(group, kind, spot.shape)});
+			yield * walkMaps(stored, live, {...position, within: position.within || isAtomicMap(group, kind, position.shape)});
 		} else if (isList(stored) && isList(live)) {
-			yield * lists(stored, live, spot, parents);
-		} else if (!sameValue(stored, live)) {
-			yield difference(spot, [stored, live], parents, 'stored');
+			yield * walkLists(stored, live, position, parents);
+		} else if (!isJsonEqual(stored, live)) {
+			yield createDifference(position, [stored, live], parents, 'stored');
 		}
 	}
 
-	function * mappings(stored: Mapping, live: Mapping, spot: Spot): Generator<Difference> {
+	function * walkMaps(stored: Mapping, live: Mapping, position: WalkPosition): Generator<Difference> {
 		for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
-			const below = into(spot, key);
-			const [want, have] = [held(stored, key), held(live, key)];
-			const [wanted, present] = [want ?? {}, have ?? {}];
-			const place = spot.path.length < 2 ? below.shape.join('.') : '';
-			const isNull = want === null && Object.hasOwn(stored, key);
-			if (isSilent(place, want, have, isNull)) {
+			const child = descend(position, key);
+			const [storedValue, liveValue] = [getOwnValue(stored, key), getOwnValue(live, key)];
+			const [storedMap, liveMap] = [storedValue ?? {}, liveValue ?? {}];
+			const dottedPath = position.path.length < 2 ? child.shape.join('.') : '';
+			const isNull = storedValue === null && Object.hasOwn(stored, key);
+			if (shouldSkip(dottedPath, storedValue, liveValue, isNull)) {
 				continue;
 			}
 
-			if (want !== null && have !== null) {
-				yield * values(want, have, below, [stored, live]);
-			} else if (isNull && isMeantNull(below.shape, have)) {
-				const given = difference(below, [want, have], [stored, live], 'stored');
-				yield {...given, change: {...given.change, change: 'changed'}};
-			} else if (isCollection(below.shape) && isMapping(wanted) && isMapping(present)) {
-				yield * mappings(wanted, present, below);
+			if (storedValue !== null && liveValue !== null) {
+				yield * walkValues(storedValue, liveValue, child, [stored, live]);
+			} else if (isNull && isResetToDefault(child.shape, liveValue)) {
+				const base = createDifference(child, [storedValue, liveValue], [stored, live], 'stored');
+				yield {...base, change: {...base.change, change: 'changed'}};
+			} else if (isComparedPerKey(child.shape) && isMapping(storedMap) && isMapping(liveMap)) {
+				yield * walkMaps(storedMap, liveMap, child);
 			} else {
-				yield difference(below, [want, have], [stored, live], want === null ? (spot.within ? 'piece' : 'added') : 'stored');
+				yield createDifference(child, [storedValue, liveValue], [stored, live], storedValue === null ? (position.within ? 'piece' : 'added') : 'stored');
 			}
 		}
 	}
 
-	const matchesOf = (stored: readonly JsonValue[], live: readonly JsonValue[], {path, shape}: Spot): Matches & {readonly onePiece: boolean} => {
-		const form = listFormOf(group, kind, shape, proven);
-		const matches = form.by === 'keys' ? matchByKeys(stored, live, form.keys) : (form.by === 'value' ? matchByValue(stored, live) : null);
+	const matchListItems = (stored: readonly JsonValue[], live: readonly JsonValue[], {path, shape}: WalkPosition): ListMatchResult & {readonly onePiece: boolean} => {
+		const listType = getListType(group, kind, shape, inferredLists);
+		const matches = listType.by === 'keys' ? matchByKeys(stored, live, listType.keys) : (listType.by === 'value' ? matchByValue(stored, live) : null);
 		if (matches === null) {
-			return {...(isOrderless(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ?? matchByPosition(stored, live), onePiece: true};
+			return {...(isUnorderedList(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ?? matchByPosition(stored, live), onePiece: true};
 		}
 
 		duplicates.push(...matches.duplicates.map(name => ({path, name})));
 		return {...matches, onePiece: false};
 	};
 
-	function * lists(stored: readonly JsonValue[], live: readonly JsonValue[], spot: Spot, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
-		const {matches, moved, onePiece} = matchesOf(stored, live, spot);
-		if (onePiece && (stored.length === 0) !== (live.length === 0)) {
-			yield difference(spot, [stored, live], parents, 'stored');
+	function * walkLists(stored: readonly JsonValue[], live: readonly JsonValue[], position: WalkPosition, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
+		const {matches, moved: reordered, onePiece: isAtomic} = matchListItems(stored, live, position);
+		if (isAtomic && (stored.length === 0) !== (live.length === 0)) {
+			yield createDifference(position, [stored, live], parents, 'stored');
 			return;
 		}
 
-		const added: Standing = spot.within ? 'piece' : 'added';
-		const standingOf = ({duplicate}: Match): Standing => onePiece || duplicate ? 'counted' : added;
+		const added: DifferenceCategory = position.within ? 'piece' : 'added';
+		const categorize = ({duplicate}: ListItemMatch): DifferenceCategory => isAtomic || duplicate ? 'counted' : added;
 		for (const match of matches) {
-			const below: Spot = {path: [...spot.path, match.segment], shape: [...spot.shape, '[]'], within: spot.within || onePiece};
-			const [want, have] = [match.stored === null ? null : stored[match.stored]!, match.live === null ? null : live[match.live]!];
+			const child: WalkPosition = {path: [...position.path, match.segment], shape: [...position.shape, '[]'], within: position.within || isAtomic};
+			const [storedValue, liveValue] = [match.stored === null ? null : stored[match.stored]!, match.live === null ? null : live[match.live]!];
 			if (match.stored === null || match.live === null) {
-				yield difference(below, [want, have], [stored, live], match.stored === null ? standingOf(match) : 'stored');
+				yield createDifference(child, [storedValue, liveValue], [stored, live], match.stored === null ? categorize(match) : 'stored');
 			} else {
-				yield * values(want, have, below, [stored, live]);
+				yield * walkValues(storedValue, liveValue, child, [stored, live]);
 			}
 		}
 
-		if (moved) {
-			yield difference(spot, [stored, live], parents, isMeantOrder(group, kind, spot.shape, stored) ? 'stored' : 'order');
+		if (reordered) {
+			yield createDifference(position, [stored, live], parents, isOrderSignificant(group, kind, position.shape, stored) ? 'stored' : 'order');
 		}
 	}
 
 	return {
 		/** The duplicate list items found so far. */
-		duplicates: duplicates as readonly Duplicate[],
+		duplicates: duplicates as readonly DuplicateListItem[],
 		/**
 		 * Yields the raw differences between a stored and a live resource in manifest order.
 		 *
@@ -147,7 +147,7 @@ export const createWalk = ({group, kind, proven}: Ground) => {
 		 * labels, annotations and data.
 		 */
 		* walk(stored: JsonValue, live: JsonValue): Generator<Difference> {
-			yield * values(stored, live, {path: [], shape: [], within: false}, [null, null]);
+			yield * walkValues(stored, live, {path: [], shape: [], within: false}, [null, null]);
 		},
 	};
 };

@@ -1,64 +1,64 @@
-import {aboutOfCommand, aboutOfLine, addressBelow, releaseOfAddress} from './context.ts';
-import type {Fault} from './judge-text.ts';
-import type {Message} from './message.ts';
-import type {Pieces} from './pieces.ts';
-import type {Hit} from './scan.ts';
-import type {About, Piece} from './types.ts';
-import {contextOf} from './vocabulary.ts';
+import {findReleaseInCommand, findReleaseInProgressLine, parseTerraformErrorAddress, parseTerraformProgress} from './context.ts';
+import type {LogError} from './judge-text.ts';
+import type {LogMessage} from './message.ts';
+import type {SegmentBuffer} from './pieces.ts';
+import type {LiteralMatch} from './scan.ts';
+import type {ReleaseHint, LogSegment} from './types.ts';
+import {contextKindByLiteralIndex} from './vocabulary.ts';
 
 /** Terraform prints the resource address within this many lines after an error. */
-const below = 8;
+const terraformLookaheadLines = 8;
 
-const mostCommands = 1000;
+const maxTrackedCommands = 1000;
 
 /** Uses the non-error lines of a log to track the current release and the last successful operation. */
-export type Course = {
+export type LogContextTracker = {
 	/** Records a matched command, progress line or success message. */
-	readonly learn: (pieces: Pieces, hit: Hit) => void;
+	readonly learn: (segments: SegmentBuffer, hit: LiteralMatch) => void;
 	/** Fills in the missing release and namespace of an error from the surrounding log. */
-	readonly complete: (fault: Fault, about: About | null) => Fault;
+	readonly complete: (error: LogError, releaseHint: ReleaseHint | null) => LogError;
 	/**
 	 * Infers the release of a message from the Terraform address below it, its structured fields or the preceding Helm
 	 * command.
 	 */
-	readonly aboutAt: (pieces: Pieces, message: Message) => About | null;
+	readonly aboutAt: (segments: SegmentBuffer, message: LogMessage) => ReleaseHint | null;
 	/** The segment index of the last success message, or null if there is none. */
 	readonly succeeded: () => number | null;
 };
 
 /** `to` is exclusive. */
-const range = (pieces: Pieces, from: number, to: number): readonly Piece[] => Array.from({length: to - from}, (_, index) => pieces.at(from + index)).filter(piece => piece !== undefined);
+const sliceSegments = (segments: SegmentBuffer, from: number, to: number): readonly LogSegment[] => Array.from({length: to - from}, (_, index) => segments.at(from + index)).filter(segment => segment !== undefined);
 
 /** A command can span several lines. */
-const commandLines = 4;
+const maxCommandLines = 4;
 
-export const createCourse = (): Course => {
-	const named: Array<{readonly piece: number; readonly about: About}> = [];
+export const createLogContextTracker = (): LogContextTracker => {
+	const releaseMentions: Array<{readonly piece: number; readonly about: ReleaseHint}> = [];
 	const addresses = new Map<string, string>();
-	let succeeded: number | null = null;
+	let lastSuccessIndex: number | null = null;
 
-	const remember = (piece: number, about: About | null): void => {
-		if (about === null) {
+	const recordMention = (segment: number, releaseHint: ReleaseHint | null): void => {
+		if (releaseHint === null) {
 			return;
 		}
 
-		named.push({piece, about});
-		named.splice(0, named.length - mostCommands);
+		releaseMentions.push({piece: segment, about: releaseHint});
+		releaseMentions.splice(0, releaseMentions.length - maxTrackedCommands);
 	};
 
-	const namespaceOf = (release: string): string | null => named.findLast(({about}) => about.release === release && about.namespace !== null)?.about.namespace ?? null;
+	const findNamespace = (release: string): string | null => releaseMentions.findLast(({about: releaseHint}) => releaseHint.release === release && releaseHint.namespace !== null)?.about.namespace ?? null;
 
 	return {
-		learn(pieces, {literal, from: {piece}}) {
-			const [first = '', ...rest] = range(pieces, piece, piece + commandLines).map(({text}) => text);
-			switch (contextOf[literal]!) {
+		learn(segments, {literal, from: {piece: segment}}) {
+			const [first = '', ...rest] = sliceSegments(segments, segment, segment + maxCommandLines).map(({text}) => text);
+			switch (contextKindByLiteralIndex[literal]!) {
 				case 'success': {
-					succeeded = piece;
+					lastSuccessIndex = segment;
 					break;
 				}
 
 				case 'terraform': {
-					const found = releaseOfAddress(first);
+					const found = parseTerraformProgress(first);
 					if (found !== null) {
 						addresses.set(...found);
 					}
@@ -67,30 +67,30 @@ export const createCourse = (): Course => {
 				}
 
 				case 'command': {
-					remember(piece, aboutOfCommand([first, ...rest].join(' ')));
+					recordMention(segment, findReleaseInCommand([first, ...rest].join(' ')));
 					break;
 				}
 
 				case 'name': {
-					remember(piece, aboutOfLine(first));
+					recordMention(segment, findReleaseInProgressLine(first));
 				}
 			}
 		},
-		complete(fault, about) {
-			const release = fault.release ?? about?.release ?? null;
+		complete(error, releaseHint) {
+			const release = error.release ?? releaseHint?.release ?? null;
 			if (release === null) {
-				return {...fault, namespace: fault.namespace ?? about?.namespace ?? null};
+				return {...error, namespace: error.namespace ?? releaseHint?.namespace ?? null};
 			}
 
-			const around = about?.release === release ? about.namespace : null;
-			return {...fault, release, namespace: (fault.release === null ? around : null) ?? fault.namespace ?? around ?? namespaceOf(release)};
+			const contextNamespace = releaseHint?.release === release ? releaseHint.namespace : null;
+			return {...error, release, namespace: (error.release === null ? contextNamespace : null) ?? error.namespace ?? contextNamespace ?? findNamespace(release)};
 		},
-		aboutAt(pieces, {first, last}) {
-			const address = range(pieces, last, last + below).map(({text}) => addressBelow(text)).find(found => found !== null);
+		aboutAt(segments, {first, last}) {
+			const address = sliceSegments(segments, last, last + terraformLookaheadLines).map(({text}) => parseTerraformErrorAddress(text)).find(found => found !== null);
 			return address === undefined
-				? range(pieces, first, last + 1).find(({about}) => about !== null)?.about ?? named.findLast(({piece}) => piece <= first)?.about ?? null
+				? sliceSegments(segments, first, last + 1).find(({about: releaseHint}) => releaseHint !== null)?.about ?? releaseMentions.findLast(({piece: segment}) => segment <= first)?.about ?? null
 				: {release: addresses.get(address) ?? null, namespace: null};
 		},
-		succeeded: () => succeeded,
+		succeeded: () => lastSuccessIndex,
 	};
 };

@@ -1,65 +1,65 @@
-import {cleanLog, countLines} from './clean.ts';
-import {createCourse, type Course} from './course.ts';
-import {judgeText, type Fault} from './judge-text.ts';
-import {mergeFindings, type Draft} from './merge.ts';
-import {messagesOf} from './message.ts';
-import {createPieces, type Pieces} from './pieces.ts';
-import {bestReading, type Reading} from './reading.ts';
-import type {Hit, Position} from './scan.ts';
+import {cleanLog, countLogLines} from './clean.ts';
+import {createLogContextTracker, type LogContextTracker} from './course.ts';
+import {classifyMessage, type LogError} from './judge-text.ts';
+import {mergeFindings, type DraftFinding} from './merge.ts';
+import {buildCandidateMessages} from './message.ts';
+import {createSegmentBuffer, type SegmentBuffer} from './pieces.ts';
+import {pickBestInterpretation, type MessageInterpretation} from './reading.ts';
+import type {LiteralMatch, LogPosition} from './scan.ts';
 import type {ExplainFinding} from './types.ts';
-import {contextOf, scan} from './vocabulary.ts';
+import {contextKindByLiteralIndex, scanKnownLiterals} from './vocabulary.ts';
 
 /** Analysis stops at this limit. A log with more distinct errors is unlikely to come from a deployment. */
-const mostFaults = 2000;
+const maxDistinctErrors = 2000;
 
 /**
  * Bounds the run time: once this many characters have been unwrapped, the remaining lines are analyzed individually.
  */
-const mostWrapped = 10_000_000;
+const maxUnwrappedCharacters = 10_000_000;
 
 /** Logs are repetitive, so results are cached by message text. */
-const remembered = 5000;
+const messageCacheSize = 5000;
 
-const breath = 20;
+const matchesPerYield = 20;
 
-const mostText = 4000;
+const maxFindingTextLength = 4000;
 
-const isBefore = (a: Position, b: Position): boolean => a.piece < b.piece || (a.piece === b.piece && a.column < b.column);
+const isPositionBefore = (a: LogPosition, b: LogPosition): boolean => a.piece < b.piece || (a.piece === b.piece && a.column < b.column);
 
 /** Removes an unmatched trailing quote left by a truncated entry, and limits the length. */
-const trimmed = (text: string): string => {
+const trimFindingText = (text: string): string => {
 	const end = text.trim().replace(/"[\s,\]\}]{0,20}$/v, match => (text.match(/"/gv)?.length ?? 0) % 2 === 1 ? '' : match);
-	return end.length > mostText ? `${end.slice(0, mostText)}…` : end;
+	return end.length > maxFindingTextLength ? `${end.slice(0, maxFindingTextLength)}…` : end;
 };
 
-const draftsOf = ({message, faults}: Reading, pieces: Pieces, course: Course): readonly Draft[] => {
-	const about = course.aboutAt(pieces, message);
-	const text = trimmed(message.text);
-	return faults.map(fault => {
-		const {release, namespace, object, path, manager, fragment, scope} = course.complete(fault, about);
-		const piece = message.pieceAt(scope);
+const buildDraftFindings = ({message, faults: errors}: MessageInterpretation, segments: SegmentBuffer, tracker: LogContextTracker): readonly DraftFinding[] => {
+	const releaseHint = tracker.aboutAt(segments, message);
+	const text = trimFindingText(message.text);
+	return errors.map(error => {
+		const {release, namespace, object, path, manager, fragment, scope} = tracker.complete(error, releaseHint);
+		const segmentIndex = message.pieceAt(scope);
 		return {
 			row: fragment.row,
 			confidence: fragment.confidence,
 			alternatives: fragment.alternatives,
 			release, namespace, object, path, manager, text,
-			line: pieces.at(piece)!.line,
+			line: segments.at(segmentIndex)!.line,
 			isWeak: fragment.isWeak,
-			piece,
+			piece: segmentIndex,
 		};
 	});
 };
 
-const createJudge = (): ((text: string) => readonly Fault[]) => {
-	const cache = new Map<string, readonly Fault[]>();
+const createCachedClassifier = (): ((text: string) => readonly LogError[]) => {
+	const cache = new Map<string, readonly LogError[]>();
 	return text => {
-		const faults = cache.get(text) ?? judgeText(text);
-		if (cache.size >= remembered) {
+		const errors = cache.get(text) ?? classifyMessage(text);
+		if (cache.size >= messageCacheSize) {
 			cache.clear();
 		}
 
-		cache.set(text, faults);
-		return faults;
+		cache.set(text, errors);
+		return errors;
 	};
 };
 
@@ -70,62 +70,62 @@ export type ExplainedLog = {readonly findings: readonly ExplainFinding[]; readon
  * Incremental version of `explainLog`. A long log takes seconds, so this lets the caller do other work in between.
  * @yields The number of the last line read.
  */
-export function * explainSteps(log: string): Generator<number, ExplainedLog> {
-	const pieces = createPieces(cleanLog(log));
-	const course = createCourse();
-	const judge = createJudge();
-	const drafts = new Map<string, Draft>();
-	let floor = 0;
-	let wrapped = 0;
-	let seen = 0;
-	let covered: Position = {piece: -1, column: 0};
+export function * explainLogIncrementally(log: string): Generator<number, ExplainedLog> {
+	const segments = createSegmentBuffer(cleanLog(log));
+	const tracker = createLogContextTracker();
+	const classify = createCachedClassifier();
+	const drafts = new Map<string, DraftFinding>();
+	let minSegmentIndex = 0;
+	let unwrappedCharacters = 0;
+	let matchCount = 0;
+	let analyzedUpTo: LogPosition = {piece: -1, column: 0};
 
 	/**
 	 * Keeps the first occurrence of each error. Messages that healthy runs also print are recorded again after each
 	 * success.
 	 */
-	const keep = (found: Reading): void => {
-		for (const draft of draftsOf(found, pieces, course)) {
-			const {row, release, namespace, object, path, manager, isWeak} = draft;
-			const key = JSON.stringify([row, release, namespace, object, path, manager, isWeak, isWeak ? course.succeeded() : null]);
-			if (!drafts.has(key) && drafts.size < mostFaults) {
+	const recordFindings = (found: MessageInterpretation): void => {
+		for (const draft of buildDraftFindings(found, segments, tracker)) {
+			const {row: rule, release, namespace, object, path, manager, isWeak} = draft;
+			const key = JSON.stringify([rule, release, namespace, object, path, manager, isWeak, isWeak ? tracker.succeeded() : null]);
+			if (!drafts.has(key) && drafts.size < maxDistinctErrors) {
 				drafts.set(key, draft);
 			}
 		}
 	};
 
-	const look = (hit: Hit): void => {
-		if (isBefore(hit.from, covered)) {
+	const analyzeMatch = (hit: LiteralMatch): void => {
+		if (isPositionBefore(hit.from, analyzedUpTo)) {
 			return;
 		}
 
-		const messages = messagesOf(pieces, hit, {floor: Math.min(floor, hit.from.piece), overWraps: wrapped < mostWrapped});
-		wrapped += messages.slice(1).reduce((sum, {text}) => sum + text.length, 0);
-		const readings = messages.map(message => ({message, faults: judge(message.text)}));
-		const found = bestReading(readings);
-		covered = (found ?? readings[0]!).message.end;
+		const messages = buildCandidateMessages(segments, hit, {floor: Math.min(minSegmentIndex, hit.from.piece), spansWrappedLines: unwrappedCharacters < maxUnwrappedCharacters});
+		unwrappedCharacters += messages.slice(1).reduce((sum, {text}) => sum + text.length, 0);
+		const interpretations = messages.map(message => ({message, faults: classify(message.text)}));
+		const found = pickBestInterpretation(interpretations);
+		analyzedUpTo = (found ?? interpretations[0]!).message.end;
 		if (found === null) {
 			return;
 		}
 
-		floor = found.message.last + 1;
-		keep(found);
+		minSegmentIndex = found.message.last + 1;
+		recordFindings(found);
 	};
 
-	for (const hit of scan(pieces.texts())) {
-		seen++;
-		if (hit === null || seen % breath === 0) {
-			yield pieces.line();
+	for (const hit of scanKnownLiterals(segments.texts())) {
+		matchCount++;
+		if (hit === null || matchCount % matchesPerYield === 0) {
+			yield segments.line();
 		}
 
-		if (hit !== null && contextOf[hit.literal] !== null) {
-			course.learn(pieces, hit);
-		} else if (hit !== null && drafts.size < mostFaults) {
-			look(hit);
+		if (hit !== null && contextKindByLiteralIndex[hit.literal] !== null) {
+			tracker.learn(segments, hit);
+		} else if (hit !== null && drafts.size < maxDistinctErrors) {
+			analyzeMatch(hit);
 		}
 	}
 
-	return {findings: mergeFindings(drafts.values().toArray(), course.succeeded()), isWhole: drafts.size < mostFaults, lines: countLines(log)};
+	return {findings: mergeFindings(drafts.values().toArray(), tracker.succeeded()), isWhole: drafts.size < maxDistinctErrors, lines: countLogLines(log)};
 }
 
 /**
@@ -134,7 +134,7 @@ export function * explainSteps(log: string): Generator<number, ExplainedLog> {
  * memory depend only on the size of the log.
  */
 export const explainLog = (log: string): readonly ExplainFinding[] => {
-	const steps = explainSteps(log);
+	const steps = explainLogIncrementally(log);
 	for (;;) {
 		const step = steps.next();
 		if (step.done === true) {

@@ -1,9 +1,9 @@
-import type {Piece} from './types.ts';
+import type {LogSegment} from './types.ts';
 
 /** A lazily filled ring buffer of log segments, so that memory use does not grow with the log. */
-export type Pieces = {
+export type SegmentBuffer = {
 	/** Returns undefined if the index is out of range or the segment has been evicted. */
-	readonly at: (index: number) => Piece | undefined;
+	readonly at: (index: number) => LogSegment | undefined;
 	/** The number of the last input line read. */
 	readonly line: () => number;
 	/** Iterates over the text of every segment. */
@@ -11,32 +11,32 @@ export type Pieces = {
 };
 
 /** A power of two, large enough for the longest message on either side of a match. */
-const memory = 512;
+const segmentBufferSize = 512;
 
-export const createPieces = (cleaned: Iterator<Piece, void>): Pieces => {
-	const ring: Piece[] = [];
+export const createSegmentBuffer = (segments: Iterator<LogSegment, void>): SegmentBuffer => {
+	const ring: LogSegment[] = [];
 	let count = 0;
-	const at = (index: number): Piece | undefined => {
+	const getSegment = (index: number): LogSegment | undefined => {
 		while (index >= count) {
-			const next = cleaned.next();
+			const next = segments.next();
 			if (next.done === true) {
 				return undefined;
 			}
 
-			ring[count % memory] = next.value;
+			ring[count % segmentBufferSize] = next.value;
 			count++;
 		}
 
-		return index < 0 || index < count - memory ? undefined : ring[index % memory];
+		return index < 0 || index < count - segmentBufferSize ? undefined : ring[index % segmentBufferSize];
 	};
 
 	return {
-		at,
-		line: () => count === 0 ? 0 : ring[(count - 1) % memory]!.line,
+		at: getSegment,
+		line: () => count === 0 ? 0 : ring[(count - 1) % segmentBufferSize]!.line,
 		* texts() {
 			let index = 0;
-			for (let piece = at(0); piece !== undefined; piece = at(index)) {
-				yield piece.text;
+			for (let segment = getSegment(0); segment !== undefined; segment = getSegment(index)) {
+				yield segment.text;
 				index++;
 			}
 		},

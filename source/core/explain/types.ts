@@ -2,7 +2,7 @@ import type {Confidence} from './confidence.ts';
 import type {RuleId} from './rule-id.ts';
 
 /** Names extracted from an error message. Each is null if the message does not include it. */
-export type Names = {
+export type ExtractedNames = {
 	readonly release: string | null;
 	readonly namespace: string | null;
 	/** `Deployment.apps/NAMESPACE/NAME`, without the parts that the message omits. */
@@ -14,7 +14,7 @@ export type Names = {
 };
 
 /** An error found in a log and matched to a runbook rule. */
-export type ExplainFinding = Names & {
+export type ExplainFinding = ExtractedNames & {
 	/** The ID of the runbook rule. */
 	readonly row: RuleId;
 	readonly confidence: Confidence;
@@ -27,7 +27,7 @@ export type ExplainFinding = Names & {
 };
 
 /** A cleaned log line, or part of one. It contains no line breaks. */
-export type Piece = {
+export type LogSegment = {
 	readonly text: string;
 	/** One-based line of the input. */
 	readonly line: number;
@@ -41,22 +41,22 @@ export type Piece = {
 	 */
 	readonly after: 'line' | 'escape' | 'field' | 'cut';
 	/** The marker that suggests a new log entry starts here, if any. */
-	readonly opens: Opening | null;
+	readonly opens: LogEntryMarker | null;
 	/** The release and namespace from the fields of a structured log entry. */
-	readonly about: About | null;
+	readonly about: ReleaseHint | null;
 };
 
 /**
  * `entry` (a source position or structured fields) always starts a log entry. A log `level` may be repeated on every
  * line of one message.
  */
-export type Opening = 'entry' | 'level';
+export type LogEntryMarker = 'entry' | 'level';
 
 /** A release mentioned in a log. */
-export type About = {readonly release: string | null; readonly namespace: string | null};
+export type ReleaseHint = {readonly release: string | null; readonly namespace: string | null};
 
 /** Maps known error text to a rule. Rules are referenced by ID, so that matching does not load them. */
-export type Fragment = {
+export type ErrorSignature = {
 	readonly row: RuleId;
 	readonly confidence: Confidence;
 	readonly alternatives: readonly RuleId[];

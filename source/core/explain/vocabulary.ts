@@ -1,6 +1,6 @@
-import {fragments} from './fragments.ts';
-import {createScanner, type Scanner} from './scan.ts';
-import type {Fragment} from './types.ts';
+import {errorSignatures} from './fragments.ts';
+import {createLiteralScanner, type LiteralScanner} from './scan.ts';
+import type {ErrorSignature} from './types.ts';
 
 /** Strings that identify the current release or report a successful operation. */
 const contextLiterals = {
@@ -12,14 +12,14 @@ const contextLiterals = {
 
 type ContextKind = keyof typeof contextLiterals;
 
-const ofFragments = [...new Set(fragments.flatMap(({find}) => find))];
-const ofContext = Object.entries(contextLiterals).flatMap(([kind, literals]) => literals.map(literal => [literal, kind as ContextKind] as const));
+const errorLiterals = [...new Set(errorSignatures.flatMap(({find}) => find))];
+const contextLiteralEntries = Object.entries(contextLiterals).flatMap(([kind, literals]) => literals.map(literal => [literal, kind as ContextKind] as const));
 
 /** Empty for context literals. */
-export const fragmentsOf: ReadonlyArray<readonly Fragment[]> = [...ofFragments.map(literal => fragments.filter(({find}) => find.includes(literal))), ...ofContext.map(() => [])];
+export const signaturesByLiteralIndex: ReadonlyArray<readonly ErrorSignature[]> = [...errorLiterals.map(literal => errorSignatures.filter(({find}) => find.includes(literal))), ...contextLiteralEntries.map(() => [])];
 
 /** Null for literals that belong to an error signature. */
-export const contextOf: ReadonlyArray<ContextKind | null> = [...ofFragments.map(() => null), ...ofContext.map(([, kind]) => kind)];
+export const contextKindByLiteralIndex: ReadonlyArray<ContextKind | null> = [...errorLiterals.map(() => null), ...contextLiteralEntries.map(([, kind]) => kind)];
 
 /** Finds all error and context literals in a single pass. */
-export const scan: Scanner = createScanner([...ofFragments, ...ofContext.map(([literal]) => literal)]);
+export const scanKnownLiterals: LiteralScanner = createLiteralScanner([...errorLiterals, ...contextLiteralEntries.map(([literal]) => literal)]);

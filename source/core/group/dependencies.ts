@@ -4,28 +4,28 @@ export type Dependencies = ReadonlyMap<string, readonly string[]>;
 export const noDependencies: Dependencies = new Map();
 
 /** The result excludes the starting release. */
-const reached = (from: string, next: (release: string) => readonly string[]): ReadonlySet<string> => {
-	const found = new Set<string>();
-	const open = [...next(from)];
-	for (let one = open.pop(); one !== undefined; one = open.pop()) {
-		if (found.has(one)) {
+const findReachableReleases = (from: string, getNeighbors: (release: string) => readonly string[]): ReadonlySet<string> => {
+	const visited = new Set<string>();
+	const stack = [...getNeighbors(from)];
+	for (let current = stack.pop(); current !== undefined; current = stack.pop()) {
+		if (visited.has(current)) {
 			continue;
 		}
 
-		found.add(one);
-		open.push(...next(one));
+		visited.add(current);
+		stack.push(...getNeighbors(current));
 	}
 
-	found.delete(from);
-	return found;
+	visited.delete(from);
+	return visited;
 };
 
 /** Includes indirect dependencies, so that a release outside a group still affects the order of its members. */
-export const needsOf = (release: string, dependencies: Dependencies): ReadonlySet<string> => reached(release, one => dependencies.get(one) ?? []);
+export const findTransitiveDependencies = (release: string, dependencies: Dependencies): ReadonlySet<string> => findReachableReleases(release, current => dependencies.get(current) ?? []);
 
-const dependentsAlone = (release: string, dependencies: Dependencies): readonly string[] => dependencies.entries()
+const findDirectDependents = (release: string, dependencies: Dependencies): readonly string[] => dependencies.entries()
 	.filter(([, needs]) => needs.includes(release))
 	.map(([dependent]) => dependent)
 	.toArray();
 
-export const dependentsOf = (release: string, dependencies: Dependencies): ReadonlySet<string> => reached(release, one => dependentsAlone(one, dependencies));
+export const findTransitiveDependents = (release: string, dependencies: Dependencies): ReadonlySet<string> => findReachableReleases(release, current => findDirectDependents(current, dependencies));

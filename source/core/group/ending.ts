@@ -1,7 +1,7 @@
 import {getAction, getGroupSupport} from '../../actions/registry.ts';
-import {joinAnd} from '../ledger/words.ts';
-import type {Problem, ProblemCode} from '../problem/problem.ts';
-import {counted} from '../text/plural.ts';
+import {joinWithAnd} from '../ledger/words.ts';
+import type {AppError, AppErrorCode} from '../problem/problem.ts';
+import {formatCount} from '../text/plural.ts';
 import type {GroupAction, GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
 
 /** The PLAN column for one release of a group. */
@@ -14,13 +14,13 @@ export const describeMemberPlan = ({skip, from, to}: GroupMember, {action}: Grou
 };
 
 /** Returns the first line of an error. If it ends with a colon, appends the next line, which is Helm's own message. */
-const first = (text: string): string => {
+const summarizeMemberError = (text: string): string => {
 	const [head = '', next] = text.split('\n', 2);
 	return head.endsWith(':') && next !== undefined ? `${head} ${next.trim()}` : head;
 };
 
 /** Returns an unredacted phrase that follows the release name, such as `was rolled back`. */
-export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupAction): string => {
+export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, action: GroupAction): string => {
 	switch (state) {
 		case 'waiting': {
 			return 'is waiting';
@@ -40,11 +40,11 @@ export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupA
 		}
 
 		case 'failed': {
-			return `failed: ${first(why ?? 'no reason given')}`;
+			return `failed: ${summarizeMemberError(why ?? 'no reason given')}`;
 		}
 
 		case 'moved': {
-			return `was not run: ${first(why ?? 'it changed since planning')}`;
+			return `was not run: ${summarizeMemberError(why ?? 'it changed since planning')}`;
 		}
 
 		case 'blocked': {
@@ -52,53 +52,53 @@ export const memberWords = ({state, why, outcome}: MemberOutcome, action: GroupA
 		}
 
 		case 'not-run': {
-			return `was not run: ${first(why ?? 'the group was stopped')}`;
+			return `was not run: ${summarizeMemberError(why ?? 'the group was stopped')}`;
 		}
 	}
 };
 
 /** Returns one sentence per release, in execution order. */
-export const groupFacts = ({plan, members}: GroupOutcome): readonly string[] => members.map(member => `${member.release} ${memberWords(member, plan.action)}.`.replace(/\.\.$/v, '.'));
+export const describeGroupOutcome = ({plan, members}: GroupOutcome): readonly string[] => members.map(member => `${member.release} ${describeMemberOutcome(member, plan.action)}.`.replace(/\.\.$/v, '.'));
 
-const countOf = (members: readonly MemberOutcome[], ...states: readonly MemberState[]): number => members.filter(({state}) => states.includes(state)).length;
+const countMembersInState = (members: readonly MemberOutcome[], ...states: readonly MemberState[]): number => members.filter(({state}) => states.includes(state)).length;
 
 /** A failure takes priority, then a stale plan, then any other error. Returns null if every release completed. */
-const codeOf = ({members, stopping}: GroupOutcome): ProblemCode | null => {
-	if (countOf(members, 'failed') > 0) {
+const getGroupErrorCode = ({members, stopping}: GroupOutcome): AppErrorCode | null => {
+	if (countMembersInState(members, 'failed') > 0) {
 		return 'action-failed';
 	}
 
-	if (countOf(members, 'moved') > 0) {
+	if (countMembersInState(members, 'moved') > 0) {
 		return 'moved';
 	}
 
-	const other = members.map(({problem}) => problem).find(problem => problem !== null && problem.code !== 'interrupted');
-	if (other) {
-		return other.code;
+	const otherError = members.map(({problem}) => problem).find(problem => problem !== null && problem.code !== 'interrupted');
+	if (otherError) {
+		return otherError.code;
 	}
 
-	return stopping && countOf(members, 'not-run', 'blocked', 'waiting') > 0 ? 'interrupted' : null;
+	return stopping && countMembersInState(members, 'not-run', 'blocked', 'waiting') > 0 ? 'interrupted' : null;
 };
 
 /**
  * Summarizes which releases did not complete and why, or returns null if all did. An interrupt after the last release
  * has started is not an error.
  */
-export const groupProblem = (outcome: GroupOutcome): Problem | null => {
-	const code = codeOf(outcome);
+export const getGroupError = (outcome: GroupOutcome): AppError | null => {
+	const code = getGroupErrorCode(outcome);
 	if (code === null) {
 		return null;
 	}
 
 	const {members, plan: {action}} = outcome;
 	const failed = members.filter(({state}) => state === 'failed' || state === 'moved').map(({release}) => release);
-	const done = countOf(members, 'done', 'skipped');
-	const undone = countOf(members, 'not-run', 'blocked', 'waiting');
+	const doneCount = countMembersInState(members, 'done', 'skipped');
+	const notRunCount = countMembersInState(members, 'not-run', 'blocked', 'waiting');
 	return {
 		code,
 		message: [
-			`${done} of ${counted(members.length, 'release')} ${done === 1 ? 'is' : 'are'} ${getGroupSupport(action).verb.past}${failed.length === 0 ? '' : `; ${joinAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}${undone === 0 ? '' : `; ${undone} ${undone === 1 ? 'was' : 'were'} not run`}.`,
-			...groupFacts({...outcome, members: members.filter(({state}) => state !== 'done' && state !== 'skipped')}),
+			`${doneCount} of ${formatCount(members.length, 'release')} ${doneCount === 1 ? 'is' : 'are'} ${getGroupSupport(action).verb.past}${failed.length === 0 ? '' : `; ${joinWithAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}${notRunCount === 0 ? '' : `; ${notRunCount} ${notRunCount === 1 ? 'was' : 'were'} not run`}.`,
+			...describeGroupOutcome({...outcome, members: members.filter(({state}) => state !== 'done' && state !== 'skipped')}),
 		].join('\n'),
 		hint: `${failed.length === 0 ? '' : `Run \`helm-triage triage ${failed[0]!}\` for next steps. `}Run the same group again to resume with the remaining releases.`,
 	};

@@ -1,8 +1,8 @@
 import type {HelmOutcome} from '../plan/outcome.ts';
-import type {Problem, ProblemCode} from '../problem/problem.ts';
+import type {AppError, AppErrorCode} from '../problem/problem.ts';
 import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
 
-export const groupBefore = (plan: GroupPlan): GroupOutcome => ({
+export const createInitialGroupOutcome = (plan: GroupPlan): GroupOutcome => ({
 	plan,
 	members: plan.members.map(({release, skip}) => ({
 		release,
@@ -15,13 +15,13 @@ export const groupBefore = (plan: GroupPlan): GroupOutcome => ({
 	phase: 'run',
 });
 
-export const withMember = (outcome: GroupOutcome, release: string, change: Partial<MemberOutcome>): GroupOutcome => ({
+export const updateMemberOutcome = (outcome: GroupOutcome, release: string, change: Partial<MemberOutcome>): GroupOutcome => ({
 	...outcome,
 	members: outcome.members.map(member => member.release === release ? {...member, ...change} : member),
 });
 
 /** The states that block later releases, each with the phrase that explains it. */
-const blocking: Readonly<Partial<Record<MemberState, string>>> = {
+const blockingStateMessages: Readonly<Partial<Record<MemberState, string>>> = {
 	failed: 'failed',
 	moved: 'changed since planning',
 	blocked: 'was not run',
@@ -29,12 +29,12 @@ const blocking: Readonly<Partial<Record<MemberState, string>>> = {
 };
 
 /** Returns the reason a release cannot start, or null if no earlier release blocks it. */
-export const blockOf = ({after}: GroupMember, {members}: GroupOutcome): string | null => {
+export const findMemberBlockReason = ({after}: GroupMember, {members}: GroupOutcome): string | null => {
 	const states = new Map(members.map(({release, state}) => [release, state]));
 	for (const release of after) {
-		const words = blocking[states.get(release) ?? 'waiting'];
-		if (words !== undefined) {
-			return `it must run after ${release}, which ${words}`;
+		const message = blockingStateMessages[states.get(release) ?? 'waiting'];
+		if (message !== undefined) {
+			return `it must run after ${release}, which ${message}`;
 		}
 	}
 
@@ -42,12 +42,12 @@ export const blockOf = ({after}: GroupMember, {members}: GroupOutcome): string |
 };
 
 /** These errors affect only one release, so independent releases continue. Any other error would affect them too. */
-const ownTrouble: ReadonlySet<ProblemCode> = new Set<ProblemCode>(['action-failed', 'moved', 'plan-stopped', 'forbidden', 'not-found', 'record-fault']);
+const releaseScopedErrorCodes: ReadonlySet<AppErrorCode> = new Set<AppErrorCode>(['action-failed', 'moved', 'plan-stopped', 'forbidden', 'not-found', 'record-fault']);
 
-export const endsGroup = ({code}: Problem): boolean => !ownTrouble.has(code);
+export const shouldAbortGroup = ({code}: AppError): boolean => !releaseScopedErrorCodes.has(code);
 
 /** Returns `failed` if Helm ran, `moved` if the release changed since planning, and `not-run` otherwise. */
-const stateOf = ({code}: Problem): MemberOutcome['state'] => {
+const getMemberStateForError = ({code}: AppError): MemberOutcome['state'] => {
 	if (code === 'action-failed') {
 		return 'failed';
 	}
@@ -55,17 +55,17 @@ const stateOf = ({code}: Problem): MemberOutcome['state'] => {
 	return code === 'moved' || code === 'plan-stopped' ? 'moved' : 'not-run';
 };
 
-export const memberAtEnd = (problem: Problem | null, outcome: HelmOutcome | null): Partial<MemberOutcome> => problem === null
+export const buildFinalMemberOutcome = (problem: AppError | null, outcome: HelmOutcome | null): Partial<MemberOutcome> => problem === null
 	? {state: 'done', why: null, problem: null, outcome}
 	: {
-		state: stateOf(problem),
+		state: getMemberStateForError(problem),
 		why: problem.code === 'interrupted' ? 'the group was interrupted before this release started' : problem.message,
 		problem,
 		outcome,
 	};
 
 /** These values are stored in the journal and read back when a group is resumed. */
-export const journalEnd = ({state}: MemberOutcome): string => ({
+export const getMemberJournalResult = ({state}: MemberOutcome): string => ({
 	waiting: 'not run',
 	running: 'not run',
 	done: 'succeeded',

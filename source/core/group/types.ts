@@ -1,7 +1,7 @@
 import type {ReleaseReference} from '../ledger/types.ts';
 import type {HelmOutcome} from '../plan/outcome.ts';
-import type {Plan, StopReason} from '../plan/types.ts';
-import type {Problem} from '../problem/problem.ts';
+import type {Plan, PlanBlocker} from '../plan/types.ts';
+import type {AppError} from '../problem/problem.ts';
 
 /** The name of a registered action that supports groups. */
 export type GroupAction = string;
@@ -24,7 +24,7 @@ export type GroupMember = {
 	/** Null if the release is skipped or could not be planned. */
 	readonly plan: Plan | null;
 	/** The blockers from the release's own plan and from the group. */
-	readonly reasons: readonly StopReason[];
+	readonly reasons: readonly PlanBlocker[];
 };
 
 /** The plans for several releases, in execution order, confirmed together. */
@@ -45,7 +45,7 @@ export type GroupPlan = {
 	readonly owners: readonly string[];
 	readonly notes: readonly string[];
 	/** The reason this session cannot run the plan regardless of its verdict, if any. */
-	readonly unavailable: StopReason | null;
+	readonly unavailable: PlanBlocker | null;
 	/** The start time (RFC 3339) of the run being resumed from the local journal. Null for a new run. */
 	readonly resumes: string | null;
 };
@@ -62,7 +62,7 @@ export type MemberOutcome = {
 	readonly state: MemberState;
 	/** An unredacted explanation of the state, if any. */
 	readonly why: string | null;
-	readonly problem: Problem | null;
+	readonly problem: AppError | null;
 	/** The progress or result of the member's plan. Null until it starts. */
 	readonly outcome: HelmOutcome | null;
 };

@@ -1,21 +1,21 @@
-import type {JudgedPod} from './pods/judge-pod.ts';
-import {badness} from './pods/trouble.ts';
+import type {EvaluatedPod} from './pods/judge-pod.ts';
+import {getPodSeverity} from './pods/trouble.ts';
 import type {LogSource} from './types.ts';
 
 /** A resource whose pods may have useful logs. */
-export type LogCandidate = {readonly address: string; readonly pods: readonly JudgedPod[]};
+export type LogCandidate = {readonly address: string; readonly pods: readonly EvaluatedPod[]};
 
 /** A container log to fetch, with the address of the resource it belongs to. */
 type LogChoice = {readonly address: string; readonly source: LogSource};
 
 /** Picks the least healthy current pod whose failing container has run at least once and so has a log. */
-const speaker = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice: LogChoice; readonly badness: number}> => {
+const chooseResourceLog = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice: LogChoice; readonly priority: number}> => {
 	const pod = pods.find(({container, started, namespace, leftOver, current}) => container !== null && started && namespace !== null && !leftOver && current !== false);
 	return pod === undefined
 		? []
 		: [{
 			choice: {address, source: {namespace: pod.namespace!, pod: pod.name, container: pod.container!, previous: pod.previous}},
-			badness: badness(pod),
+			priority: getPodSeverity(pod),
 		}];
 };
 
@@ -23,12 +23,12 @@ const speaker = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice:
  * Selects up to `maxLogs` logs, most severe first: one per resource and no container twice. Replicas usually crash the
  * same way, and logs are the most expensive read.
  */
-export const chooseLogs = (candidates: readonly LogCandidate[], most: number): readonly LogChoice[] => {
+export const chooseLogs = (candidates: readonly LogCandidate[], maxLogs: number): readonly LogChoice[] => {
 	const seen = new Set<string>();
 	return candidates
-		.flatMap(candidate => speaker(candidate))
-		.toSorted((one, other) => other.badness - one.badness)
+		.flatMap(candidate => chooseResourceLog(candidate))
+		.toSorted((a, b) => b.priority - a.priority)
 		.map(({choice}) => choice)
 		.filter(({source}) => seen.size !== seen.add(JSON.stringify(source)).size)
-		.slice(0, most);
+		.slice(0, maxLogs);
 };

@@ -1,9 +1,9 @@
 import type {EventRecord} from './events.ts';
-import type {Judgement} from './types.ts';
-import {failed, joined, saying} from './words.ts';
+import type {HealthResult} from './types.ts';
+import {reportFailed, joinReasons, formatStatusReason} from './words.ts';
 
 /** The StorageClass and pods that explain why a PersistentVolumeClaim is unbound. */
-export type ClaimContext = {
+export type PvcContext = {
 	/** `spec.storageClassName`, or null if unset. */
 	readonly className: string | null;
 	/** The `volumeBindingMode` of the StorageClass, or null if the class does not exist. */
@@ -14,14 +14,14 @@ export type ClaimContext = {
 	readonly users: readonly string[] | null;
 };
 
-const waitsFor = ({className, binding, classesKnown, users}: ClaimContext): string | null => {
+const describePendingBinding = ({className, binding, classesKnown, users}: PvcContext): string | null => {
 	if (binding === 'WaitForFirstConsumer') {
-		const late = `StorageClass ${className ?? ''} uses WaitForFirstConsumer`;
+		const bindingModeMessage = `StorageClass ${className ?? ''} uses WaitForFirstConsumer`;
 		if (users === null) {
-			return late;
+			return bindingModeMessage;
 		}
 
-		return users.length === 0 ? `${late}, and no pod mounts the PVC yet, so this is expected` : `${late}: waiting for pod ${users[0]!}${users.length > 1 ? ` or one of ${users.length - 1} others` : ''} to be scheduled`;
+		return users.length === 0 ? `${bindingModeMessage}, and no pod mounts the PVC yet, so this is expected` : `${bindingModeMessage}: waiting for pod ${users[0]!}${users.length > 1 ? ` or one of ${users.length - 1} others` : ''} to be scheduled`;
 	}
 
 	if (!classesKnown || binding !== null) {
@@ -34,16 +34,16 @@ const waitsFor = ({className, binding, classesKnown, users}: ClaimContext): stri
 };
 
 /** Explains an unbound PVC from its StorageClass, the pods that mount it and its warning events. */
-export const claimReason = (own: Judgement, claim: ClaimContext, warnings: readonly EventRecord[]): Judgement => {
-	if (own.status !== 'progressing') {
-		return own;
+export const explainUnboundPvc = (baseHealth: HealthResult, pvc: PvcContext, warnings: readonly EventRecord[]): HealthResult => {
+	if (baseHealth.status !== 'progressing') {
+		return baseHealth;
 	}
 
-	const refused = warnings.find(({reason}) => reason === 'ProvisioningFailed');
-	if (refused !== undefined) {
-		return failed(joined(own.reason, saying('', {reason: '', message: refused.message}), 'unlikely to bind without intervention'));
+	const provisioningFailure = warnings.find(({reason}) => reason === 'ProvisioningFailed');
+	if (provisioningFailure !== undefined) {
+		return reportFailed(joinReasons(baseHealth.reason, formatStatusReason('', {reason: '', message: provisioningFailure.message}), 'unlikely to bind without intervention'));
 	}
 
 	const [newest] = warnings;
-	return {...own, reason: joined(own.reason, waitsFor(claim), newest === undefined ? null : saying('latest warning', newest))};
+	return {...baseHealth, reason: joinReasons(baseHealth.reason, describePendingBinding(pvc), newest === undefined ? null : formatStatusReason('latest warning', newest))};
 };

@@ -1,9 +1,9 @@
-import {addressOf} from '../manifest/address.ts';
-import {filledTextAt, isApiObject, objectAt, textAt, type ApiObject} from '../object/api-value.ts';
+import {formatResourceAddress} from '../manifest/address.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import {countAt} from './read.ts';
+import {getIntegerField} from './read.ts';
 import type {WarningEvent} from './types.ts';
-import {tidy} from './words.ts';
+import {normalizeStatusMessage} from './words.ts';
 
 /** The `involvedObject` of an event. */
 export type EventTarget = {readonly kind: string; readonly namespace: string | null; readonly name: string; readonly uid: string | null};
@@ -17,13 +17,13 @@ export type EventRecord = WarningEvent & {
 	readonly container: string | null;
 };
 
-const most = 20;
+const maxEventsPerResource = 20;
 
-const timeKeys = ['lastTimestamp', 'deprecatedLastTimestamp', 'eventTime', 'firstTimestamp', 'deprecatedFirstTimestamp'] as const;
+const eventTimestampKeys = ['lastTimestamp', 'deprecatedLastTimestamp', 'eventTime', 'firstTimestamp', 'deprecatedFirstTimestamp'] as const;
 
-const newestTime = (event: ApiObject): Pick<EventRecord, 'time' | 'at'> => {
+const getLatestEventTime = (event: ApiObject): Pick<EventRecord, 'time' | 'at'> => {
 	let newest: Pick<EventRecord, 'time' | 'at'> = {time: null, at: 0};
-	const times = [textAt(objectAt(event, 'series'), 'lastObservedTime'), ...timeKeys.map(key => textAt(event, key)), textAt(objectAt(event, 'metadata'), 'creationTimestamp')];
+	const times = [getStringField(getObjectField(event, 'series'), 'lastObservedTime'), ...eventTimestampKeys.map(key => getStringField(event, key)), getStringField(getObjectField(event, 'metadata'), 'creationTimestamp')];
 	for (const time of times) {
 		const at = Date.parse(time ?? '');
 		if (at > newest.at) {
@@ -34,58 +34,58 @@ const newestTime = (event: ApiObject): Pick<EventRecord, 'time' | 'at'> => {
 	return newest;
 };
 
-const readEvent = (event: ApiObject): EventRecord => {
-	const about = objectAt(event, Object.hasOwn(event, 'regarding') ? 'regarding' : 'involvedObject');
-	const series = objectAt(event, 'series');
+const parseEvent = (event: ApiObject): EventRecord => {
+	const involvedObject = getObjectField(event, Object.hasOwn(event, 'regarding') ? 'regarding' : 'involvedObject');
+	const series = getObjectField(event, 'series');
 	const target = {
-		kind: textAt(about, 'kind') ?? '',
-		namespace: filledTextAt(about, 'namespace'),
-		name: textAt(about, 'name') ?? '',
-		uid: filledTextAt(about, 'uid'),
+		kind: getStringField(involvedObject, 'kind') ?? '',
+		namespace: getNonEmptyStringField(involvedObject, 'namespace'),
+		name: getStringField(involvedObject, 'name') ?? '',
+		uid: getNonEmptyStringField(involvedObject, 'uid'),
 	};
 	return {
-		object: addressOf({...target, apiVersion: textAt(about, 'apiVersion') ?? ''}),
-		reason: textAt(event, 'reason') ?? '',
-		message: tidy(textAt(event, 'note') ?? textAt(event, 'message')),
-		count: Math.max(1, countAt(series, 'count') ?? 0, countAt(event, 'count') ?? countAt(event, 'deprecatedCount') ?? 0),
-		...newestTime(event),
+		object: formatResourceAddress({...target, apiVersion: getStringField(involvedObject, 'apiVersion') ?? ''}),
+		reason: getStringField(event, 'reason') ?? '',
+		message: normalizeStatusMessage(getStringField(event, 'note') ?? getStringField(event, 'message')),
+		count: Math.max(1, getIntegerField(series, 'count') ?? 0, getIntegerField(event, 'count') ?? getIntegerField(event, 'deprecatedCount') ?? 0),
+		...getLatestEventTime(event),
 		about: target,
-		container: /^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/v.exec(textAt(about, 'fieldPath') ?? '')?.[1] ?? null,
+		container: /^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/v.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ?? null,
 	};
 };
 
-const byNewest = (one: EventRecord, other: EventRecord): number => other.at - one.at;
+const compareNewestFirst = (a: EventRecord, b: EventRecord): number => b.at - a.at;
 
 /**
  * Parses the Warning events in a list, newest first. Accepts both `v1` (`involvedObject`, `message`, `count`) and
  * `events.k8s.io` (`regarding`, `note`, `series`).
  */
-export const readWarnings = (events: readonly JsonValue[]): readonly EventRecord[] => events
+export const parseWarningEvents = (events: readonly JsonValue[]): readonly EventRecord[] => events
 	.filter(event => isApiObject(event))
-	.filter(event => textAt(event, 'type') === 'Warning')
-	.map(event => readEvent(event))
-	.toSorted(byNewest);
+	.filter(event => getStringField(event, 'type') === 'Warning')
+	.map(event => parseEvent(event))
+	.toSorted(compareNewestFirst);
 
 /** Names can be reused, so UIDs must match when both are known. */
-const isAbout = ({about}: EventRecord, target: EventTarget): boolean =>
-	about.kind === target.kind
-	&& about.name === target.name
-	&& about.namespace === target.namespace
-	&& (about.uid === null || target.uid === null || about.uid === target.uid);
+const isEventForTarget = ({about: involvedObject}: EventRecord, target: EventTarget): boolean =>
+	involvedObject.kind === target.kind
+	&& involvedObject.name === target.name
+	&& involvedObject.namespace === target.namespace
+	&& (involvedObject.uid === null || target.uid === null || involvedObject.uid === target.uid);
 
 /** Returns a function that looks up the warning events of a resource, newest first. */
 export const indexWarnings = (events: readonly EventRecord[]): ((target: EventTarget) => readonly EventRecord[]) => {
-	const byName = Map.groupBy(events, ({about}) => JSON.stringify([about.namespace, about.kind, about.name]));
-	return target => (byName.get(JSON.stringify([target.namespace, target.kind, target.name])) ?? []).filter(event => isAbout(event, target));
+	const byName = Map.groupBy(events, ({about: involvedObject}) => JSON.stringify([involvedObject.namespace, involvedObject.kind, involvedObject.name]));
+	return target => (byName.get(JSON.stringify([target.namespace, target.kind, target.name])) ?? []).filter(event => isEventForTarget(event, target));
 };
 
 /** Removes a resource name from a message, including the five-character suffix of generated pod names. */
-const withoutName = (text: string, name: string): string => name === '' ? text : text.split(name).map((part, index) => index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/v, '')).join('');
+const stripResourceName = (text: string, name: string): string => name === '' ? text : text.split(name).map((part, index) => index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/v, '')).join('');
 
 /** Omits the resource name and UID, so the same warning from several replicas has the same key. */
-const gist = ({about, reason, message}: EventRecord): string => {
-	const said = message.replace(/^\(combined from similar events\): /v, '');
-	return JSON.stringify([about.kind, reason, withoutName(about.uid === null ? said : said.replaceAll(about.uid, ''), about.name)]);
+const getDeduplicationKey = ({about: involvedObject, reason, message}: EventRecord): string => {
+	const baseMessage = message.replace(/^\(combined from similar events\): /v, '');
+	return JSON.stringify([involvedObject.kind, reason, stripResourceName(involvedObject.uid === null ? baseMessage : baseMessage.replaceAll(involvedObject.uid, ''), involvedObject.name)]);
 };
 
 /**
@@ -94,12 +94,12 @@ const gist = ({about, reason, message}: EventRecord): string => {
  */
 export const mergeWarnings = (events: readonly EventRecord[]): readonly WarningEvent[] => {
 	const merged = new Map<string, WarningEvent>();
-	for (const event of events.toSorted(byNewest)) {
+	for (const event of events.toSorted(compareNewestFirst)) {
 		const {object, reason, message, time} = event;
-		const key = gist(event);
-		const known = merged.get(key) ?? {object, reason, message, time, count: 0};
-		merged.set(key, {...known, count: known.count + event.count});
+		const key = getDeduplicationKey(event);
+		const existing = merged.get(key) ?? {object, reason, message, time, count: 0};
+		merged.set(key, {...existing, count: existing.count + event.count});
 	}
 
-	return merged.values().take(most).toArray();
+	return merged.values().take(maxEventsPerResource).toArray();
 };

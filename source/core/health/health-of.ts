@@ -1,72 +1,72 @@
-import {groupOf} from '../manifest/address.ts';
-import {isApiObject, textAt, type ApiObject} from '../object/api-value.ts';
+import {getApiGroup} from '../manifest/address.ts';
+import {isApiObject, getStringField, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import {judgeConditions, judgeFirst} from './common.ts';
-import {isOwnGroup} from './kinds-with-pods.ts';
-import {judgeApiService} from './kinds/api-service.ts';
-import {judgeAutoscaler} from './kinds/autoscaler.ts';
-import {judgeClaim} from './kinds/claim.ts';
-import {judgeCronJob} from './kinds/cron-job.ts';
-import {judgeDaemonSet} from './kinds/daemon-set.ts';
-import {judgeDefinition} from './kinds/definition.ts';
-import {judgeDeployment} from './kinds/deployment.ts';
-import {judgeDisruptionBudget} from './kinds/disruption-budget.ts';
-import {judgeIngress} from './kinds/ingress.ts';
-import {judgeJob} from './kinds/job.ts';
-import type {Judge, JudgeBy} from './kinds/judge.ts';
-import {judgeNamespace} from './kinds/namespace.ts';
-import {judgeBarePod} from './kinds/pod.ts';
-import {judgeReplicaSet} from './kinds/replica-set.ts';
-import {judgeService} from './kinds/service.ts';
-import {judgeStatefulSet} from './kinds/stateful-set.ts';
-import {judgeVolume} from './kinds/volume.ts';
-import type {Judgement} from './types.ts';
-import {ready, unknown} from './words.ts';
+import {evaluateConditions, evaluateGenericStatus} from './common.ts';
+import {isBuiltInGroup} from './kinds-with-pods.ts';
+import {evaluateApiService} from './kinds/api-service.ts';
+import {evaluateAutoscaler} from './kinds/autoscaler.ts';
+import {evaluatePvc} from './kinds/claim.ts';
+import {evaluateCronJob} from './kinds/cron-job.ts';
+import {evaluateDaemonSet} from './kinds/daemon-set.ts';
+import {evaluateCrd} from './kinds/definition.ts';
+import {evaluateDeployment} from './kinds/deployment.ts';
+import {evaluateDisruptionBudget} from './kinds/disruption-budget.ts';
+import {evaluateIngress} from './kinds/ingress.ts';
+import {evaluateJob} from './kinds/job.ts';
+import type {KindEvaluator, HealthContext} from './kinds/judge.ts';
+import {evaluateNamespace} from './kinds/namespace.ts';
+import {evaluateStandalonePod} from './kinds/pod.ts';
+import {evaluateReplicaSet} from './kinds/replica-set.ts';
+import {evaluateService} from './kinds/service.ts';
+import {evaluateStatefulSet} from './kinds/stateful-set.ts';
+import {evaluatePersistentVolume} from './kinds/volume.ts';
+import type {HealthResult} from './types.ts';
+import {reportReady, reportUnknown} from './words.ts';
 
 /** Kinds that need a status to be evaluated. The API server always returns one, even if it is empty. */
-const withStatus: ReadonlyMap<string, Judge> = new Map([
-	['apps/Deployment', judgeDeployment],
-	['extensions/Deployment', judgeDeployment],
-	['apps/ReplicaSet', judgeReplicaSet],
-	['extensions/ReplicaSet', judgeReplicaSet],
-	['/ReplicationController', judgeReplicaSet],
-	['apps/StatefulSet', judgeStatefulSet],
-	['apps/DaemonSet', judgeDaemonSet],
-	['extensions/DaemonSet', judgeDaemonSet],
-	['batch/Job', judgeJob],
-	['/Pod', judgeBarePod],
-	['/PersistentVolumeClaim', judgeClaim],
-	['apiextensions.k8s.io/CustomResourceDefinition', judgeDefinition],
-	['apiregistration.k8s.io/APIService', judgeApiService],
+const statusRequiredEvaluators: ReadonlyMap<string, KindEvaluator> = new Map([
+	['apps/Deployment', evaluateDeployment],
+	['extensions/Deployment', evaluateDeployment],
+	['apps/ReplicaSet', evaluateReplicaSet],
+	['extensions/ReplicaSet', evaluateReplicaSet],
+	['/ReplicationController', evaluateReplicaSet],
+	['apps/StatefulSet', evaluateStatefulSet],
+	['apps/DaemonSet', evaluateDaemonSet],
+	['extensions/DaemonSet', evaluateDaemonSet],
+	['batch/Job', evaluateJob],
+	['/Pod', evaluateStandalonePod],
+	['/PersistentVolumeClaim', evaluatePvc],
+	['apiextensions.k8s.io/CustomResourceDefinition', evaluateCrd],
+	['apiregistration.k8s.io/APIService', evaluateApiService],
 ]);
 
 /** Kinds that are ready unless their status reports otherwise. */
-const others: ReadonlyMap<string, Judge> = new Map([
-	['batch/CronJob', judgeCronJob],
-	['/Service', judgeService],
-	['/PersistentVolume', judgeVolume],
-	['/Namespace', judgeNamespace],
-	['policy/PodDisruptionBudget', judgeDisruptionBudget],
-	['autoscaling/HorizontalPodAutoscaler', judgeAutoscaler],
-	['networking.k8s.io/Ingress', judgeIngress],
-	['extensions/Ingress', judgeIngress],
+const statusOptionalEvaluators: ReadonlyMap<string, KindEvaluator> = new Map([
+	['batch/CronJob', evaluateCronJob],
+	['/Service', evaluateService],
+	['/PersistentVolume', evaluatePersistentVolume],
+	['/Namespace', evaluateNamespace],
+	['policy/PodDisruptionBudget', evaluateDisruptionBudget],
+	['autoscaling/HorizontalPodAutoscaler', evaluateAutoscaler],
+	['networking.k8s.io/Ingress', evaluateIngress],
+	['extensions/Ingress', evaluateIngress],
 ]);
 
-const judgeKind = (object: ApiObject, by: JudgeBy): Judgement => {
-	const group = groupOf(textAt(object, 'apiVersion') ?? '');
-	const key = `${group}/${textAt(object, 'kind') ?? ''}`;
-	const byStatus = withStatus.get(key);
-	if (byStatus !== undefined) {
-		return Object.hasOwn(object, 'status') ? byStatus(object, by) : unknown('it has no status, so its health is unknown');
+const evaluateByKind = (object: ApiObject, context: HealthContext): HealthResult => {
+	const group = getApiGroup(getStringField(object, 'apiVersion') ?? '');
+	const key = `${group}/${getStringField(object, 'kind') ?? ''}`;
+	const evaluateStatus = statusRequiredEvaluators.get(key);
+	if (evaluateStatus !== undefined) {
+		return Object.hasOwn(object, 'status') ? evaluateStatus(object, context) : reportUnknown('it has no status, so its health is unknown');
 	}
 
-	const other = others.get(key);
-	return other === undefined
-		? judgeConditions(object) ?? ready(isOwnGroup(group) ? null : 'it exists but does not report its health')
-		: other(object, by);
+	const evaluate = statusOptionalEvaluators.get(key);
+	return evaluate === undefined
+		? evaluateConditions(object) ?? reportReady(isBuiltInGroup(group) ? null : 'it exists but does not report its health')
+		: evaluate(object, context);
 };
 
-const alone: JudgeBy = {now: null, warnings: []};
+const emptyHealthContext: HealthContext = {now: null, warnings: []};
 
 /**
  * Evaluates a live resource from its own status. `combineHealth` adds the state of its pods.
@@ -77,6 +77,6 @@ const alone: JudgeBy = {now: null, warnings: []};
  * from a dump is unknown.
  * `context` provides the current time and warning events for pods. Without it, all grace periods count as expired.
  */
-export const healthOf = (value: JsonValue, by: JudgeBy = alone): Judgement => isApiObject(value)
-	? judgeFirst(value) ?? judgeKind(value, by)
-	: unknown('there is no resource to evaluate');
+export const evaluateResourceHealth = (value: JsonValue, context: HealthContext = emptyHealthContext): HealthResult => isApiObject(value)
+	? evaluateGenericStatus(value) ?? evaluateByKind(value, context)
+	: reportUnknown('there is no resource to evaluate');

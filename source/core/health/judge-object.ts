@@ -1,18 +1,18 @@
-import {filledTextAt, isApiObject, objectAt, textAt, type ApiObject} from '../object/api-value.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {ClaimContext} from './claim-reason.ts';
-import {combine, type Surroundings} from './combine.ts';
+import type {PvcContext} from './claim-reason.ts';
+import {combineHealth, type RelatedHealth} from './combine.ts';
 import {indexWarnings, mergeWarnings, type EventRecord} from './events.ts';
-import {findFamilies, newestJob, type Family} from './family.ts';
-import {healthOf} from './health-of.ts';
-import {isClaim, mayHavePods} from './kinds-with-pods.ts';
-import {judgePods, targetOf} from './pods.ts';
-import {judgePod, type JudgedPod} from './pods/judge-pod.ts';
-import {objectsAt, specOf} from './read.ts';
-import type {Judgement, WarningEvent} from './types.ts';
+import {createDependentsFinder, findLatestJob, type WorkloadDependents} from './family.ts';
+import {evaluateResourceHealth} from './health-of.ts';
+import {isPvcKind, mayHavePods} from './kinds-with-pods.ts';
+import {evaluatePods, toEventTarget} from './pods.ts';
+import {evaluatePod, type EvaluatedPod} from './pods/judge-pod.ts';
+import {getObjectList, getSpec} from './read.ts';
+import type {HealthResult, WarningEvent} from './types.ts';
 
 /** Resources and events read from one namespace, or from the cluster scope. */
-export type Neighbours = {
+export type NamespaceHealthInputs = {
 	/** Null if pods could not be listed. */
 	readonly pods: readonly ApiObject[] | null;
 	/** The ReplicaSets and Jobs that link workloads to their pods. */
@@ -25,65 +25,65 @@ export type Neighbours = {
 };
 
 /** The health of a resource, with the pods and events it was derived from. */
-export type JudgedObject = Judgement & {
+export type EvaluatedResource = HealthResult & {
 	/** Least healthy first, or null if pods could not be listed. */
-	readonly pods: readonly JudgedPod[] | null;
+	readonly pods: readonly EvaluatedPod[] | null;
 	readonly events: readonly WarningEvent[];
 };
 
-const nobody: Family = {pods: [], between: []};
+const noDependents: WorkloadDependents = {pods: [], between: []};
 
-const claimsOf = (pod: ApiObject): readonly string[] => objectsAt(specOf(pod), 'volumes')
-	.map(volume => textAt(objectAt(volume, 'persistentVolumeClaim'), 'claimName'))
+const getMountedPvcNames = (pod: ApiObject): readonly string[] => getObjectList(getSpec(pod), 'volumes')
+	.map(volume => getStringField(getObjectField(volume, 'persistentVolumeClaim'), 'claimName'))
 	.filter(name => name !== null);
 
-const claimContext = (claim: ApiObject, {pods, classes}: Neighbours): ClaimContext => {
-	const name = textAt(objectAt(claim, 'metadata'), 'name') ?? '';
-	const className = textAt(specOf(claim), 'storageClassName');
-	const found = classes?.find(candidate => textAt(objectAt(candidate, 'metadata'), 'name') === className) ?? null;
+const buildPvcContext = (pvc: ApiObject, {pods, classes}: NamespaceHealthInputs): PvcContext => {
+	const name = getStringField(getObjectField(pvc, 'metadata'), 'name') ?? '';
+	const className = getStringField(getSpec(pvc), 'storageClassName');
+	const storageClass = classes?.find(candidate => getStringField(getObjectField(candidate, 'metadata'), 'name') === className) ?? null;
 	return {
 		className,
-		binding: found === null ? null : textAt(found, 'volumeBindingMode') ?? 'Immediate',
+		binding: storageClass === null ? null : getStringField(storageClass, 'volumeBindingMode') ?? 'Immediate',
 		classesKnown: classes !== null,
-		users: pods?.filter(pod => claimsOf(pod).includes(name)).map(pod => textAt(objectAt(pod, 'metadata'), 'name') ?? '') ?? null,
+		users: pods?.filter(pod => getMountedPvcNames(pod).includes(name)).map(pod => getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') ?? null,
 	};
 };
 
-const jobOf = (object: ApiObject, {between}: Family, judge: (job: ApiObject) => Judgement): Surroundings['job'] => {
-	const job = textAt(object, 'kind') === 'CronJob' ? newestJob(between) : null;
-	return job === null ? null : {...judge(job), name: textAt(objectAt(job, 'metadata'), 'name') ?? ''};
+const evaluateLatestJob = (object: ApiObject, {between: intermediateOwners}: WorkloadDependents, evaluate: (job: ApiObject) => HealthResult): RelatedHealth['job'] => {
+	const job = getStringField(object, 'kind') === 'CronJob' ? findLatestJob(intermediateOwners) : null;
+	return job === null ? null : {...evaluate(job), name: getStringField(getObjectField(job, 'metadata'), 'name') ?? ''};
 };
 
 /**
  * Indexes a namespace once and returns a function that evaluates a resource together with its dependents and their
  * warning events.
  */
-export const prepareJudging = (neighbours: Neighbours): ((value: JsonValue) => JudgedObject) => {
-	const {pods, between, warnings, now} = neighbours;
-	const familyOf = findFamilies(pods ?? [], between);
-	const warningsAbout = indexWarnings(warnings);
+export const createHealthEvaluator = (inputs: NamespaceHealthInputs): ((value: JsonValue) => EvaluatedResource) => {
+	const {pods, between: intermediateOwners, warnings, now} = inputs;
+	const findDependents = createDependentsFinder(pods ?? [], intermediateOwners);
+	const findWarnings = indexWarnings(warnings);
 
-	const surroundingsOf = (object: ApiObject, family: Family): Surroundings & {readonly events: readonly EventRecord[]} => {
-		const isPod = textAt(object, 'kind') === 'Pod';
-		const own = [object, ...family.between].flatMap(other => warningsAbout(targetOf(other)));
-		const judged = isPod ? [judgePod(object, own, now)] : judgePods(object, family, warningsAbout, now);
+	const collectRelatedHealth = (object: ApiObject, dependents: WorkloadDependents): RelatedHealth & {readonly events: readonly EventRecord[]} => {
+		const isPod = getStringField(object, 'kind') === 'Pod';
+		const own = [object, ...dependents.between].flatMap(other => findWarnings(toEventTarget(other)));
+		const evaluatedPods = isPod ? [evaluatePod(object, own, now)] : evaluatePods(object, dependents, findWarnings, now);
 		return {
-			pods: pods === null && !isPod ? null : judged,
+			pods: pods === null && !isPod ? null : evaluatedPods,
 			warnings: own,
-			events: [...own, ...isPod ? [] : family.pods.flatMap(pod => warningsAbout(targetOf(pod)))],
-			job: jobOf(object, family, job => judge(job)),
-			claim: isClaim({apiVersion: textAt(object, 'apiVersion') ?? '', kind: textAt(object, 'kind') ?? ''}) ? claimContext(object, neighbours) : null,
+			events: [...own, ...isPod ? [] : dependents.pods.flatMap(pod => findWarnings(toEventTarget(pod)))],
+			job: evaluateLatestJob(object, dependents, job => evaluate(job)),
+			claim: isPvcKind({apiVersion: getStringField(object, 'apiVersion') ?? '', kind: getStringField(object, 'kind') ?? ''}) ? buildPvcContext(object, inputs) : null,
 		};
 	};
 
-	const judge = (object: ApiObject): JudgedObject => {
-		const hasPods = mayHavePods({apiVersion: textAt(object, 'apiVersion') ?? '', kind: textAt(object, 'kind') ?? ''});
-		const {events, ...surroundings} = surroundingsOf(object, hasPods ? familyOf(object) : nobody);
-		const known = hasPods ? surroundings : {...surroundings, pods: []};
-		const own = healthOf(object as JsonValue, {now, warnings: surroundings.warnings});
-		const isGoing = filledTextAt(objectAt(object, 'metadata'), 'deletionTimestamp') !== null;
-		return {...isGoing ? own : combine(object, own, known), pods: known.pods, events: mergeWarnings(events)};
+	const evaluate = (object: ApiObject): EvaluatedResource => {
+		const hasPods = mayHavePods({apiVersion: getStringField(object, 'apiVersion') ?? '', kind: getStringField(object, 'kind') ?? ''});
+		const {events, ...related} = collectRelatedHealth(object, hasPods ? findDependents(object) : noDependents);
+		const relatedHealth = hasPods ? related : {...related, pods: []};
+		const own = evaluateResourceHealth(object as JsonValue, {now, warnings: related.warnings});
+		const isTerminating = getNonEmptyStringField(getObjectField(object, 'metadata'), 'deletionTimestamp') !== null;
+		return {...isTerminating ? own : combineHealth(object, own, relatedHealth), pods: relatedHealth.pods, events: mergeWarnings(events)};
 	};
 
-	return value => isApiObject(value) ? judge(value) : {...healthOf(value), pods: [], events: []};
+	return value => isApiObject(value) ? evaluate(value) : {...evaluateResourceHealth(value), pods: [], events: []};
 };

@@ -1,20 +1,20 @@
-import {groupOf, type ObjectName} from '../manifest/address.ts';
+import {getApiGroup, type ObjectName} from '../manifest/address.ts';
 
-type Kind = Pick<ObjectName, 'apiVersion' | 'kind'>;
+type TypeMeta = Pick<ObjectName, 'apiVersion' | 'kind'>;
 
-const ownGroups = new Set(['', 'apps', 'autoscaling', 'batch', 'extensions', 'policy']);
+const builtInGroups = new Set(['', 'apps', 'autoscaling', 'batch', 'extensions', 'policy']);
 
-export const isOwnGroup = (group: string): boolean => ownGroups.has(group) || group.endsWith('.k8s.io');
+export const isBuiltInGroup = (group: string): boolean => builtInGroups.has(group) || group.endsWith('.k8s.io');
 
-const workloads = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Pod']);
+const workloadKinds = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Pod']);
 
 /** True for workloads, and for custom resources because their operators may create pods. */
-export const mayHavePods = ({apiVersion, kind}: Kind): boolean => isOwnGroup(groupOf(apiVersion)) ? workloads.has(kind) : true;
+export const mayHavePods = ({apiVersion, kind}: TypeMeta): boolean => isBuiltInGroup(getApiGroup(apiVersion)) ? workloadKinds.has(kind) : true;
 
 /** Whether the kind owns its pods through ReplicaSets. */
-export const hasReplicaSets = ({kind}: Kind): boolean => kind === 'Deployment';
+export const hasReplicaSets = ({kind}: TypeMeta): boolean => kind === 'Deployment';
 
 /** Whether the kind owns its pods through Jobs. */
-export const hasJobs = ({kind}: Kind): boolean => kind === 'CronJob';
+export const hasJobs = ({kind}: TypeMeta): boolean => kind === 'CronJob';
 
-export const isClaim = ({apiVersion, kind}: Kind): boolean => groupOf(apiVersion) === '' && kind === 'PersistentVolumeClaim';
+export const isPvcKind = ({apiVersion, kind}: TypeMeta): boolean => getApiGroup(apiVersion) === '' && kind === 'PersistentVolumeClaim';

@@ -1,45 +1,45 @@
-import {isApiObject, objectAt, textAt, type ApiObject} from '../object/api-value.ts';
-import {tidy} from './words.ts';
+import {isApiObject, getObjectField, getStringField, type ApiObject} from '../object/api-value.ts';
+import {normalizeStatusMessage} from './words.ts';
 
 /** An entry of `status.conditions`. Missing fields are empty strings. */
 export type Condition = {readonly type: string; readonly status: string; readonly reason: string; readonly message: string};
 
 /** Returns null if the field is missing or not an integer. The API server omits zero counts from a status. */
-export const countAt = (value: ApiObject, key: string): number | null => {
-	const text = textAt(value, key);
+export const getIntegerField = (value: ApiObject, key: string): number | null => {
+	const text = getStringField(value, key);
 	const count = text === null || text.trim() === '' ? NaN : Number(text);
 	return Number.isSafeInteger(count) ? count : null;
 };
 
 /** Returns the objects in an array field, or an empty array if the field is not an array. */
-export const objectsAt = (value: ApiObject, key: string): readonly ApiObject[] => {
+export const getObjectList = (value: ApiObject, key: string): readonly ApiObject[] => {
 	const list = Object.hasOwn(value, key) ? value[key] : null;
 	return Array.isArray(list) ? list.filter(isApiObject) : [];
 };
 
 /** Returns the strings in an array field, or an empty array if the field is not an array. */
-export const textListAt = (value: ApiObject, key: string): readonly string[] => {
+export const getStringList = (value: ApiObject, key: string): readonly string[] => {
 	const list = Object.hasOwn(value, key) ? value[key] : null;
 	return Array.isArray(list) ? list.filter(item => typeof item === 'string') : [];
 };
 
-export const specOf = (object: ApiObject): ApiObject => objectAt(object, 'spec');
+export const getSpec = (object: ApiObject): ApiObject => getObjectField(object, 'spec');
 
-export const statusOf = (object: ApiObject): ApiObject => objectAt(object, 'status');
+export const getResourceStatus = (object: ApiObject): ApiObject => getObjectField(object, 'status');
 
-export const conditionsIn = (list: readonly ApiObject[]): readonly Condition[] => list.map(condition => ({
-	type: textAt(condition, 'type') ?? '',
-	status: textAt(condition, 'status') ?? '',
-	reason: tidy(textAt(condition, 'reason')),
-	message: tidy(textAt(condition, 'message')),
+export const parseConditions = (list: readonly ApiObject[]): readonly Condition[] => list.map(condition => ({
+	type: getStringField(condition, 'type') ?? '',
+	status: getStringField(condition, 'status') ?? '',
+	reason: normalizeStatusMessage(getStringField(condition, 'reason')),
+	message: normalizeStatusMessage(getStringField(condition, 'message')),
 }));
 
-export const conditionsOf = (object: ApiObject): readonly Condition[] => conditionsIn(objectsAt(statusOf(object), 'conditions'));
+export const getConditions = (object: ApiObject): readonly Condition[] => parseConditions(getObjectList(getResourceStatus(object), 'conditions'));
 
-export const conditionOf = (object: ApiObject, type: string): Condition | null => conditionsOf(object).find(condition => condition.type === type) ?? null;
+export const findCondition = (object: ApiObject, type: string): Condition | null => getConditions(object).find(condition => condition.type === type) ?? null;
 
-export const conditionWith = (object: ApiObject, type: string, status: 'True' | 'False' | 'Unknown'): Condition | null => {
-	const found = conditionOf(object, type);
+export const findConditionWithStatus = (object: ApiObject, type: string, status: 'True' | 'False' | 'Unknown'): Condition | null => {
+	const found = findCondition(object, type);
 	return found !== null && hasStatus(found, status) ? found : null;
 };
 
@@ -47,7 +47,7 @@ export const conditionWith = (object: ApiObject, type: string, status: 'True' | 
 export const hasStatus = (condition: Condition, status: 'True' | 'False' | 'Unknown'): boolean => condition.status.toLowerCase() === status.toLowerCase();
 
 /** Returns milliseconds since the epoch, or null if the field is missing or not a valid time. */
-export const timeAt = (value: ApiObject, key: string): number | null => {
-	const time = Date.parse(textAt(value, key) ?? '');
+export const getTimestampField = (value: ApiObject, key: string): number | null => {
+	const time = Date.parse(getStringField(value, key) ?? '');
 	return Number.isNaN(time) ? null : time;
 };

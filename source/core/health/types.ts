@@ -1,8 +1,8 @@
 /** Resource health, modeled on kstatus. `unknown` means that the resource reports too little to decide. */
-export type HealthWord = 'ready' | 'progressing' | 'failed' | 'unknown';
+export type HealthStatus = 'ready' | 'progressing' | 'failed' | 'unknown';
 
-export type Judgement = {
-	readonly status: HealthWord;
+export type HealthResult = {
+	readonly status: HealthStatus;
 	/** One sentence without a final period, such as `2 of 3 replicas are ready`. Null if there is nothing to report. */
 	readonly reason: string | null;
 };
@@ -12,7 +12,7 @@ export type PodHealth = {
 	readonly namespace: string | null;
 	readonly phase: string | null;
 	/** `ready` includes Succeeded pods. `failed` means that the pod is unlikely to recover without intervention. */
-	readonly status: HealthWord;
+	readonly status: HealthStatus;
 	readonly ready: boolean;
 	/** Total across all containers, including init containers. */
 	readonly restarts: number;
@@ -46,7 +46,7 @@ export type LogSource = {
 };
 
 /** The health of a resource, with supporting pods, events and log lines. */
-export type Health = Judgement & {
+export type Health = HealthResult & {
 	/** Up to 20 pods, least healthy first. */
 	readonly pods: readonly PodHealth[];
 	/** The total number of pods, or null if they could not be listed. */

@@ -1,5 +1,5 @@
 /** `supported` is true for Helm 3.14 or newer and Helm 4. */
-export type HelmFound = {
+export type HelmBinary = {
 	readonly path: string;
 	readonly version: string;
 	readonly major: number;

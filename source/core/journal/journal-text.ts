@@ -24,11 +24,11 @@ export type JournalEntry = {
 /** The `format` of new journal entries. Entries without one are read the same way. */
 export const journalFormat = 'helm-triage/journal/v1';
 
-const fields = ['context', 'server', 'person', 'release', 'digest', 'step', 'reason'] as const;
+const nullableEntryFields = ['context', 'server', 'person', 'release', 'digest', 'step', 'reason'] as const;
 
 const textOrNull = (value: JsonValue | undefined): string | null => typeof value === 'string' ? value : null;
 
-const entryIn = (line: string): JournalEntry | null => {
+const parseJournalLine = (line: string): JournalEntry | null => {
 	const value = parseJson(line);
 	if (!isMapping(value) || typeof value['time'] !== 'string' || typeof value['action'] !== 'string' || typeof value['result'] !== 'string') {
 		return null;
@@ -40,12 +40,12 @@ const entryIn = (line: string): JournalEntry | null => {
 	}
 
 	const {time, action, result} = value as {readonly time: string; readonly action: string; readonly result: string};
-	const [context, server, person, release, digest, step, reason] = fields.map(field => textOrNull((value as Readonly<Record<string, JsonValue>>)[field]));
+	const [context, server, user, release, digest, step, reason] = nullableEntryFields.map(field => textOrNull((value as Readonly<Record<string, JsonValue>>)[field]));
 	return {
 		time,
 		context: context!,
 		server: server!,
-		person: person!,
+		person: user!,
 		release: release!,
 		action,
 		digest: digest!,
@@ -58,8 +58,8 @@ const entryIn = (line: string): JournalEntry | null => {
 };
 
 /** Parses JSON lines, oldest first. Lines that are truncated or in an unknown format are counted as unreadable. */
-export const readEntries = (text: string): {readonly entries: readonly JournalEntry[]; readonly unreadable: number} => {
+export const parseJournal = (text: string): {readonly entries: readonly JournalEntry[]; readonly unreadable: number} => {
 	const lines = text.split('\n').filter(line => line.trim() !== '');
-	const entries = lines.map(line => entryIn(line)).filter(entry => entry !== null);
+	const entries = lines.map(line => parseJournalLine(line)).filter(entry => entry !== null);
 	return {entries, unreadable: lines.length - entries.length};
 };

@@ -1,4 +1,4 @@
-import {describeText, unfinished, type DescriptionKind} from './description.ts';
+import {parseDescription, unfinishedDescriptionKinds, type DescriptionKind} from './description.ts';
 
 export type CompletionFacts = {
 	readonly status: string | null;
@@ -10,9 +10,9 @@ export type CompletionFacts = {
 };
 
 /** These descriptions replace the original one, so the revision's outcome can no longer be determined. */
-const overwritten: ReadonlySet<DescriptionKind> = new Set(['superseded-by-new', 'uninstall-complete']);
+const overwritingDescriptionKinds: ReadonlySet<DescriptionKind> = new Set(['superseded-by-new', 'uninstall-complete']);
 
-const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean => rollbackRevision !== null || describeText(description).kind === 'rollback-to';
+const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean => rollbackRevision !== null || parseDescription(description).kind === 'rollback-to';
 
 /**
  * Determines whether a revision was fully applied and passed all waits and hooks. `newer` is the next record.
@@ -23,7 +23,7 @@ const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean =
  * rollback directly followed by a failed one. A rollback is described as `Rollback to N` from the start, so it may
  * still have been pending.
  */
-export const completedOf = (facts: CompletionFacts, newer: CompletionFacts | null): boolean | null => {
+export const didRevisionComplete = (facts: CompletionFacts, newer: CompletionFacts | null): boolean | null => {
 	if (!facts.bodyRead) {
 		return null;
 	}
@@ -32,10 +32,10 @@ export const completedOf = (facts: CompletionFacts, newer: CompletionFacts | nul
 		return false;
 	}
 
-	const {kind} = describeText(facts.description);
-	if (unfinished.includes(kind)) {
+	const {kind} = parseDescription(facts.description);
+	if (unfinishedDescriptionKinds.includes(kind)) {
 		return false;
 	}
 
-	return facts.status === 'superseded' && (overwritten.has(kind) || (isRollback(facts) && newer !== null && describeText(newer.description).kind === 'rollback-failed')) ? null : true;
+	return facts.status === 'superseded' && (overwritingDescriptionKinds.has(kind) || (isRollback(facts) && newer !== null && parseDescription(newer.description).kind === 'rollback-failed')) ? null : true;
 };

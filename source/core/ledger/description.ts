@@ -20,13 +20,13 @@ export type DescriptionKind =
 	| 'apis-mapped'
 	| 'other';
 
-export type DescriptionFacts = {
+export type ParsedDescription = {
 	readonly kind: DescriptionKind;
 	/** The target of `Rollback to N`. */
 	readonly rollbackTo: number | null;
 };
 
-const exact: Readonly<Record<string, DescriptionKind>> = {
+const descriptionKindsByText: Readonly<Record<string, DescriptionKind>> = {
 	'Initial install underway': 'install-underway',
 	'Install complete': 'install-complete',
 	'Preparing upgrade': 'upgrade-preparing',
@@ -36,7 +36,7 @@ const exact: Readonly<Record<string, DescriptionKind>> = {
 	'superseded by new release': 'superseded-by-new',
 };
 
-const beginnings: ReadonlyArray<readonly [RegExp, DescriptionKind]> = [
+const descriptionPrefixPatterns: ReadonlyArray<readonly [RegExp, DescriptionKind]> = [
 	[/^Upgrade "[^"]*" failed: /v, 'upgrade-failed'],
 	[/^Rollback "[^"]*" failed: /v, 'rollback-failed'],
 	[/^Release "[^"]*" failed: /v, 'release-failed'],
@@ -45,7 +45,7 @@ const beginnings: ReadonlyArray<readonly [RegExp, DescriptionKind]> = [
 	[/^Kubernetes deprecated API upgrade/v, 'apis-mapped'],
 ];
 
-export const describeText = (description: string | null): DescriptionFacts => {
+export const parseDescription = (description: string | null): ParsedDescription => {
 	if (description === null || description.trim() === '') {
 		return {kind: 'none', rollbackTo: null};
 	}
@@ -55,9 +55,9 @@ export const describeText = (description: string | null): DescriptionFacts => {
 		return {kind: 'rollback-to', rollbackTo: Number(target)};
 	}
 
-	const known = Object.hasOwn(exact, description) ? exact[description] : beginnings.find(([pattern]) => pattern.test(description))?.[1];
-	return {kind: known ?? 'other', rollbackTo: null};
+	const matchedKind = Object.hasOwn(descriptionKindsByText, description) ? descriptionKindsByText[description] : descriptionPrefixPatterns.find(([pattern]) => pattern.test(description))?.[1];
+	return {kind: matchedKind ?? 'other', rollbackTo: null};
 };
 
 /** Descriptions that Helm, Flux or this tool leave on a revision that did not complete. */
-export const unfinished: readonly DescriptionKind[] = ['install-underway', 'upgrade-preparing', 'upgrade-failed', 'rollback-failed', 'release-failed', 'deleting', 'unlocked-by-flux', 'marked-failed'];
+export const unfinishedDescriptionKinds: readonly DescriptionKind[] = ['install-underway', 'upgrade-preparing', 'upgrade-failed', 'rollback-failed', 'release-failed', 'deleting', 'unlocked-by-flux', 'marked-failed'];

@@ -1,19 +1,19 @@
-import {stateKey} from '../object/stored-object.ts';
-import {compareText, firstDifference} from './compare.ts';
-import {completedOf, type CompletionFacts} from './completed.ts';
-import {describeText, type DescriptionFacts} from './description.ts';
-import {helmReads, labelStatus, revisionOfRecord} from './identity.ts';
-import {millisecondsOf} from './times.ts';
-import type {LedgerRecord} from './types.ts';
-import {lastWriter} from './writers.ts';
+import {getRecordCacheKey} from '../object/stored-object.ts';
+import {compareText, chainComparisons} from './compare.ts';
+import {didRevisionComplete, type CompletionFacts} from './completed.ts';
+import {parseDescription, type ParsedDescription} from './description.ts';
+import {isVisibleToHelm, getLabelStatus, getRecordRevision} from './identity.ts';
+import {parseTimestamp} from './times.ts';
+import type {ReleaseRecord} from './types.ts';
+import {getLastFieldManager} from './writers.ts';
 
 /** The label and body fields of one release record that history analysis needs. */
-export type Draft = CompletionFacts & {
-	readonly record: LedgerRecord;
+export type RecordSummary = CompletionFacts & {
+	readonly record: ReleaseRecord;
 	readonly revision: number | null;
 	readonly statusSource: 'body' | 'label';
 	readonly labelStatus: string | null;
-	readonly said: DescriptionFacts;
+	readonly parsed: ParsedDescription;
 	readonly rollbackTo: number | null;
 	/** Whether Helm can find and decode the record as part of this release. */
 	readonly read: boolean;
@@ -22,37 +22,37 @@ export type Draft = CompletionFacts & {
 	readonly writer: string | null;
 };
 
-export const draftOf = (record: LedgerRecord, name: string): Draft => {
+export const summarizeRecord = (record: ReleaseRecord, releaseName: string): RecordSummary => {
 	const {object, decoded} = record;
 	const release = decoded?.release ?? null;
-	const said = describeText(release?.description ?? null);
+	const parsedDescription = parseDescription(release?.description ?? null);
 	return {
 		record,
-		revision: revisionOfRecord(record),
-		status: release?.status ?? labelStatus(object),
+		revision: getRecordRevision(record),
+		status: release?.status ?? getLabelStatus(object),
 		statusSource: typeof release?.status === 'string' ? 'body' : 'label',
-		labelStatus: labelStatus(object),
+		labelStatus: getLabelStatus(object),
 		description: release?.description ?? null,
 		rollbackRevision: release?.rollbackRevision ?? null,
 		bodyRead: release !== null,
-		said,
-		rollbackTo: release?.rollbackRevision ?? said.rollbackTo,
-		read: helmReads(record, name),
-		created: millisecondsOf(object.createdAt),
-		writer: lastWriter(object)?.manager ?? null,
+		parsed: parsedDescription,
+		rollbackTo: release?.rollbackRevision ?? parsedDescription.rollbackTo,
+		read: isVisibleToHelm(record, releaseName),
+		created: parseTimestamp(object.createdAt),
+		writer: getLastFieldManager(object)?.manager ?? null,
 	};
 };
 
-const byAge = (a: Draft, b: Draft): number => firstDifference(
+const compareRecordsNewestFirst = (a: RecordSummary, b: RecordSummary): number => chainComparisons(
 	(b.revision ?? -1) - (a.revision ?? -1),
 	Number(b.read) - Number(a.read),
 	(b.created ?? 0) - (a.created ?? 0),
 	compareText(a.record.object.name, b.record.object.name),
-	compareText(stateKey(a.record.object), stateKey(b.record.object)),
+	compareText(getRecordCacheKey(a.record.object), getRecordCacheKey(b.record.object)),
 );
 
 /** Records without a revision come last. Among duplicates, the record that Helm can read comes first. */
-export const newestFirst = (drafts: readonly Draft[]): readonly Draft[] => [...drafts].toSorted(byAge);
+export const sortRecordsNewestFirst = (summaries: readonly RecordSummary[]): readonly RecordSummary[] => [...summaries].toSorted(compareRecordsNewestFirst);
 
 /** Returns whether each revision completed. `summaries` must be sorted newest first. */
-export const completions = (drafts: readonly Draft[]): ReadonlyArray<boolean | null> => drafts.map((draft, index) => completedOf(draft, drafts[index - 1] ?? null));
+export const getCompletionStates = (summaries: readonly RecordSummary[]): ReadonlyArray<boolean | null> => summaries.map((summary, index) => didRevisionComplete(summary, summaries[index - 1] ?? null));

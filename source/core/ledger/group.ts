@@ -1,10 +1,10 @@
-import type {Driver} from '../object/stored-object.ts';
-import type {LedgerRecord} from './types.ts';
+import type {StorageDriver} from '../object/stored-object.ts';
+import type {ReleaseRecord} from './types.ts';
 
 /** The records of one release, identified by namespace, name and storage driver. */
-export type Group = {
+export type ReleaseRecordGroup = {
 	readonly namespace: string | null;
 	readonly name: string;
-	readonly driver: Driver;
-	readonly records: readonly LedgerRecord[];
+	readonly driver: StorageDriver;
+	readonly records: readonly ReleaseRecord[];
 };

@@ -1,32 +1,32 @@
-import {lastRevision} from './believed.ts';
-import {effectiveTimeout, type EffectiveTimeout} from './effective-timeout.ts';
-import {ageOf, defaultTimeout, isOverdue, staleThreshold} from './lock-clock.ts';
+import {getLastRevision} from './believed.ts';
+import {estimateEffectiveTimeout, type EffectiveTimeout} from './effective-timeout.ts';
+import {getAgeSeconds, defaultHelmTimeoutSeconds, exceedsStaleThreshold, getStaleThresholdSeconds} from './lock-clock.ts';
 import type {LockInput} from './lock-input.ts';
-import {noSigns, type LockSigns} from './lock-signs.ts';
-import {lockReasons} from './lock-words.ts';
+import {emptyLockSignals, type LockSignals} from './lock-signs.ts';
+import {listLockReasons} from './lock-words.ts';
 import {isPending} from './status.ts';
-import {supersededByPending} from './superseded-by-pending.ts';
-import {millisecondsOf, utcOf} from './times.ts';
+import {findRevisionSupersededByPending} from './superseded-by-pending.ts';
+import {parseTimestamp, formatApiTimestamp} from './times.ts';
 import type {History, Lock, LockVerdict, Revision} from './types.ts';
 
-const timeoutOf = (history: Pick<History, 'revisions'>, {timeout, policyTimeout = null}: LockInput): EffectiveTimeout => timeout === undefined ? effectiveTimeout(history, policyTimeout) : {seconds: timeout, of: null, from: null};
+const resolveLockTimeout = (history: Pick<History, 'revisions'>, {timeout, policyTimeout = null}: LockInput): EffectiveTimeout => timeout === undefined ? estimateEffectiveTimeout(history, policyTimeout) : {seconds: timeout, of: null, from: null};
 
 /**
  * Whether Helm's last write is within its timeout, so that it may still be waiting. Null if only a lower bound on the
  * current time is known.
  */
-const isRecent = ({lastWork}: LockSigns, {now, nowIsFloor}: LockInput, timeout: number): boolean | null => {
-	const quiet = ageOf(lastWork?.at ?? null, now);
-	return quiet === null || quiet >= timeout ? false : (nowIsFloor ? null : true);
+const hasRecentHelmWrite = ({lastWrite}: LockSignals, {now, nowIsFloor}: LockInput, timeout: number): boolean | null => {
+	const idleSeconds = getAgeSeconds(lastWrite?.at ?? null, now);
+	return idleSeconds === null || idleSeconds >= timeout ? false : (nowIsFloor ? null : true);
 };
 
 /**
  * Direct evidence of a running client overrides `--client-dead`. The lock's age decides only if there is no other
  * evidence.
  */
-const verdictByClient = (since: number | null, input: LockInput, timeout: number): LockVerdict => {
-	const {signs = noSigns, clientDead} = input;
-	if (signs.moved?.byHelm === true || signs.alive !== null) {
+const evaluateClientActivity = (createdAt: number | null, input: LockInput, timeout: number): LockVerdict => {
+	const {signs: signals = emptyLockSignals, clientDead} = input;
+	if (signals.moved?.byHelm === true || signals.alive !== null) {
 		return 'held';
 	}
 
@@ -34,20 +34,20 @@ const verdictByClient = (since: number | null, input: LockInput, timeout: number
 		return 'stale';
 	}
 
-	if (signs.moved !== null) {
+	if (signals.moved !== null) {
 		return 'held';
 	}
 
-	if (signs.ended !== null) {
+	if (signals.ended !== null) {
 		return 'stale';
 	}
 
-	const overdue = isOverdue(since, input, timeout);
+	const overdue = exceedsStaleThreshold(createdAt, input, timeout);
 	if (overdue !== true) {
 		return overdue === null ? 'cannot-tell' : 'held';
 	}
 
-	const recent = isRecent(signs, input, timeout);
+	const recent = hasRecentHelmWrite(signals, input, timeout);
 	return recent === null ? 'cannot-tell' : (recent ? 'held' : 'stale');
 };
 
@@ -56,7 +56,7 @@ const verdictByClient = (since: number | null, input: LockInput, timeout: number
  * Unreadable live state is inconclusive only for an upgrade: a rollback can always be repeated, and a first install is
  * marked failed either way.
  */
-const verdictByWork = (history: History, last: Revision, {live = null}: LockInput): LockVerdict => {
+const evaluateAbandonedOperation = (history: History, last: Revision, {live = null}: LockInput): LockVerdict => {
 	if (last.status === 'pending-install') {
 		return 'stale';
 	}
@@ -65,7 +65,7 @@ const verdictByWork = (history: History, last: Revision, {live = null}: LockInpu
 		return live?.whole === 'yes' ? 'final-write-lost' : 'stale';
 	}
 
-	if (supersededByPending(history, last) !== null || live?.whole === 'yes') {
+	if (findRevisionSupersededByPending(history, last) !== null || live?.whole === 'yes') {
 		return 'final-write-lost';
 	}
 
@@ -82,25 +82,25 @@ const verdictByWork = (history: History, last: Revision, {live = null}: LockInpu
  * If an abandoned revision is fully applied and ready, only its final write was lost. If that cannot be checked for an
  * upgrade, the verdict is inconclusive, since a rollback might undo a working release.
  */
-export const judgeLock = (history: History, input: LockInput): Lock | null => {
-	const last = lastRevision(history);
+export const evaluateLock = (history: History, input: LockInput): Lock | null => {
+	const last = getLastRevision(history);
 	const revision = last?.revision ?? null;
 	// A running Helm also holds the release before its first write, and during an uninstall.
-	const isClientAlive = (input.signs ?? noSigns).alive !== null;
+	const isClientAlive = (input.signs ?? emptyLockSignals).alive !== null;
 	if (last === null || revision === null || !(isClientAlive || isPending(last.status))) {
 		return null;
 	}
 
-	const since = millisecondsOf(last.record.object.createdAt);
-	const timeout = timeoutOf(history, input);
-	const byClient = verdictByClient(since, input, timeout.seconds);
-	const verdict = byClient === 'stale' ? verdictByWork(history, last, input) : byClient;
+	const createdAt = parseTimestamp(last.record.object.createdAt);
+	const timeout = resolveLockTimeout(history, input);
+	const clientVerdict = evaluateClientActivity(createdAt, input, timeout.seconds);
+	const verdict = clientVerdict === 'stale' ? evaluateAbandonedOperation(history, last, input) : clientVerdict;
 	return {
 		revision,
 		verdict,
-		since: utcOf(since),
-		reasons: lockReasons(history, last, {
-			since, byClient, verdict, timeout,
+		since: formatApiTimestamp(createdAt),
+		reasons: listLockReasons(history, last, {
+			since: createdAt, byClient: clientVerdict, verdict, timeout,
 		}, input),
 	};
 };
@@ -109,9 +109,9 @@ export const judgeLock = (history: History, input: LockInput): Lock | null => {
  * Considers both the lock's age and Helm's last write. Returns zero if the lock is already stale, and null if its age
  * is unknown.
  */
-export const secondsToStale = (lock: Lock, input: LockInput, history: Pick<History, 'revisions'> | null = null): number | null => {
-	const timeout = history === null ? input.timeout ?? defaultTimeout : timeoutOf(history, input).seconds;
-	const age = ageOf(millisecondsOf(lock.since), input.now);
-	const quiet = ageOf(input.signs?.lastWork?.at ?? null, input.now);
-	return age === null ? null : Math.max(0, staleThreshold(input.staleAfter, timeout) - age, quiet === null ? 0 : timeout - quiet);
+export const getSecondsUntilStale = (lock: Lock, input: LockInput, history: Pick<History, 'revisions'> | null = null): number | null => {
+	const timeout = history === null ? input.timeout ?? defaultHelmTimeoutSeconds : resolveLockTimeout(history, input).seconds;
+	const age = getAgeSeconds(parseTimestamp(lock.since), input.now);
+	const idleSeconds = getAgeSeconds(input.signs?.lastWrite?.at ?? null, input.now);
+	return age === null ? null : Math.max(0, getStaleThresholdSeconds(input.staleAfter, timeout) - age, idleSeconds === null ? 0 : timeout - idleSeconds);
 };

@@ -1,44 +1,44 @@
 import type {DescriptionKind} from './description.ts';
-import {transitions} from './transitions.ts';
+import {statusTransitions} from './transitions.ts';
 
-type End = {readonly status: string; readonly said: DescriptionKind};
+type RecordState = {readonly status: string; readonly parsed: DescriptionKind};
 
-const key = ({status, said}: End): string => `${status} ${said}`;
+const getRecordStateKey = ({status, parsed: descriptionKind}: RecordState): string => `${status} ${descriptionKind}`;
 
 /** `--description` can set any text on a successful operation, and on a pending rollback since Helm 4.3. */
-const free = new Set(['deployed', 'pending-rollback', 'uninstalled']);
+const statusesWithCustomDescription = new Set(['deployed', 'pending-rollback', 'uninstalled']);
 
-const walk = (): ReadonlyMap<string, End> => {
-	const ends = new Map<string, End>();
-	const add = (status: string, said: DescriptionKind): void => {
-		const kinds: readonly DescriptionKind[] = free.has(status) ? [said, 'other', 'none'] : [said];
+const findReachableRecordStates = (): ReadonlyMap<string, RecordState> => {
+	const reachableRecordStates = new Map<string, RecordState>();
+	const add = (status: string, descriptionKind: DescriptionKind): void => {
+		const kinds: readonly DescriptionKind[] = statusesWithCustomDescription.has(status) ? [descriptionKind, 'other', 'none'] : [descriptionKind];
 		for (const kind of kinds) {
-			ends.set(key({status, said: kind}), {status, said: kind});
+			reachableRecordStates.set(getRecordStateKey({status, parsed: kind}), {status, parsed: kind});
 		}
 	};
 
-	for (const {from, to, description} of transitions) {
+	for (const {from, to, description} of statusTransitions) {
 		if (from === null && to !== null && description !== null) {
 			add(to, description);
 		}
 	}
 
 	// Map iteration also visits entries added during the loop, so this finds every reachable state.
-	for (const end of ends.values()) {
-		for (const {from, to, description} of transitions) {
-			if (from === end.status && to !== null) {
-				add(to, description ?? end.said);
+	for (const state of reachableRecordStates.values()) {
+		for (const {from, to, description} of statusTransitions) {
+			if (from === state.status && to !== null) {
+				add(to, description ?? state.parsed);
 			}
 		}
 	}
 
-	return ends;
+	return reachableRecordStates;
 };
 
-const ends = walk();
+const reachableRecordStates = findReachableRecordStates();
 
 /**
  * Checks whether Helm can produce this combination of status and description. Custom descriptions are always accepted,
  * because tools that unlock releases write their own.
  */
-export const isLegalEnd = (status: string, said: DescriptionKind): boolean => said === 'other' || said === 'none' || said === 'marked-failed' || said === 'apis-mapped' || ends.has(key({status, said}));
+export const isReachableRecordState = (status: string, descriptionKind: DescriptionKind): boolean => descriptionKind === 'other' || descriptionKind === 'none' || descriptionKind === 'marked-failed' || descriptionKind === 'apis-mapped' || reachableRecordStates.has(getRecordStateKey({status, parsed: descriptionKind}));

@@ -9,20 +9,20 @@ export type LockClock = {
 };
 
 /** Helm's default `--timeout`. It applies to each wait and each hook, not to the whole operation. */
-export const defaultTimeout = 300;
+export const defaultHelmTimeoutSeconds = 300;
 
 /** Returns the minimum age of a stale lock: `--stale-after` or three times the timeout, whichever is longer. */
-export const staleThreshold = (staleAfter: number, timeout: number = defaultTimeout): number => Math.max(staleAfter, 3 * timeout);
+export const getStaleThresholdSeconds = (staleAfter: number, timeout: number = defaultHelmTimeoutSeconds): number => Math.max(staleAfter, 3 * timeout);
 
 /** Takes epoch milliseconds. Returns null if either time is unknown, and never a negative age. */
-export const ageOf = (since: number | null, now: number | null): number | null => since === null || now === null ? null : Math.max(0, Math.floor((now - since) / 1000));
+export const getAgeSeconds = (since: number | null, now: number | null): number | null => since === null || now === null ? null : Math.max(0, Math.floor((now - since) / 1000));
 
 /** Returns null if the age is unknown, or is only a lower bound that is below the threshold. */
-export const isOverdue = (since: number | null, {now, nowIsFloor, staleAfter}: LockClock, timeout: number = defaultTimeout): boolean | null => {
-	const age = ageOf(since, now);
+export const exceedsStaleThreshold = (since: number | null, {now, nowIsFloor, staleAfter}: LockClock, timeout: number = defaultHelmTimeoutSeconds): boolean | null => {
+	const age = getAgeSeconds(since, now);
 	if (age === null) {
 		return null;
 	}
 
-	return age >= staleThreshold(staleAfter, timeout) ? true : (nowIsFloor ? null : false);
+	return age >= getStaleThresholdSeconds(staleAfter, timeout) ? true : (nowIsFloor ? null : false);
 };

@@ -1,6 +1,6 @@
 import type {PolicyTimeout} from './effective-timeout.ts';
 import type {LockClock} from './lock-clock.ts';
-import type {LockSigns} from './lock-signs.ts';
+import type {LockSignals} from './lock-signs.ts';
 
 /** The inputs for evaluating a lock, in addition to the release history. */
 export type LockInput = LockClock & {
@@ -11,13 +11,13 @@ export type LockInput = LockClock & {
 	/** The timeout set in the config file, if any. */
 	readonly policyTimeout?: PolicyTimeout | null;
 	/** Whether the pending revision is fully rolled out. Null or omitted if not checked. */
-	readonly live?: LiveWhole | null;
+	readonly live?: RolloutCompleteness | null;
 	/** Evidence about the Helm client's activity. Omitted if not checked. */
-	readonly signs?: LockSigns;
+	readonly signs?: LockSignals;
 };
 
 /**
  * `whole` is `yes` if all resources match the revision and are ready, and its post hooks have finished. `why` explains
  * an unknown result.
  */
-export type LiveWhole = {readonly whole: 'yes' | 'no' | 'unknown'; readonly why: string | null};
+export type RolloutCompleteness = {readonly whole: 'yes' | 'no' | 'unknown'; readonly why: string | null};

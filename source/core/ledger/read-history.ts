@@ -1,35 +1,35 @@
 import {findAnomalies} from './anomalies/find-anomalies.ts';
-import {completions, draftOf, newestFirst, type Draft} from './draft.ts';
-import {releasedBy} from './scars.ts';
-import {latest, millisecondsOf, utcOf} from './times.ts';
-import {tookOf} from './took.ts';
-import type {History, LedgerRecord, ReleaseReference, Revision} from './types.ts';
+import {getCompletionStates, summarizeRecord, sortRecordsNewestFirst, type RecordSummary} from './draft.ts';
+import {findUnlockingRevision} from './scars.ts';
+import {findMaxOrNull, parseTimestamp, formatApiTimestamp} from './times.ts';
+import {getOperationDurationSeconds} from './took.ts';
+import type {History, ReleaseRecord, ReleaseReference, Revision} from './types.ts';
 
 /** Prefers the server's creation time. `last_deployed` comes from the client's clock and is only a fallback. */
-const createdOf = ({created, record}: Draft): string | null => utcOf(created ?? millisecondsOf(record.decoded?.release?.lastDeployed ?? null));
+const getRecordCreationTime = ({created, record}: RecordSummary): string | null => formatApiTimestamp(created ?? parseTimestamp(record.decoded?.release?.lastDeployed ?? null));
 
-const revisionOf = (drafts: readonly Draft[], index: number, completed: boolean | null): Revision => {
-	const draft = drafts[index]!;
-	const {decoded} = draft.record;
+const buildRevision = (summaries: readonly RecordSummary[], index: number, completed: boolean | null): Revision => {
+	const summary = summaries[index]!;
+	const {decoded} = summary.record;
 	const release = decoded?.release ?? null;
-	const scar = releasedBy(drafts, index);
+	const unlockingRevision = findUnlockingRevision(summaries, index);
 	return {
-		revision: draft.revision,
-		status: draft.status,
-		statusSource: draft.statusSource,
-		description: draft.description,
+		revision: summary.revision,
+		status: summary.status,
+		statusSource: summary.statusSource,
+		description: summary.description,
 		chart: release?.chart.name ?? null,
 		chartVersion: release?.chart.version ?? null,
 		appVersion: release?.chart.appVersion ?? null,
 		applyMethod: release?.applyMethod ?? null,
-		created: createdOf(draft),
-		took: tookOf(drafts, index),
-		writer: draft.writer,
+		created: getRecordCreationTime(summary),
+		took: getOperationDurationSeconds(summaries, index),
+		writer: summary.writer,
 		completed,
-		scar: scar === null ? null : {releasedBy: scar},
+		scar: unlockingRevision === null ? null : {releasedBy: unlockingRevision},
 		fault: decoded?.fault ?? null,
 		mismatches: decoded?.mismatches ?? [],
-		record: draft.record,
+		record: summary.record,
 	};
 };
 
@@ -39,18 +39,18 @@ const revisionOf = (drafts: readonly Draft[], index: number, completed: boolean 
  * revision is the highest of those labeled deployed (`pkg/storage/storage.go`). Records that Helm skips are included
  * with their errors. If bodies are not loaded, labels are used and `complete` is false. Never throws.
  */
-export const readHistory = (reference: ReleaseReference, records: readonly LedgerRecord[]): History => {
-	const drafts = newestFirst(records.map(record => draftOf(record, reference.name)));
-	const completed = completions(drafts);
-	const read = drafts.filter(draft => draft.read);
+export const buildHistory = (reference: ReleaseReference, records: readonly ReleaseRecord[]): History => {
+	const summaries = sortRecordsNewestFirst(records.map(record => summarizeRecord(record, reference.name)));
+	const completed = getCompletionStates(summaries);
+	const visibleToHelm = summaries.filter(summary => summary.read);
 	return {
-		release: {...reference, revision: drafts[0]?.revision ?? null},
-		revisions: drafts.map((_, index) => revisionOf(drafts, index, completed[index] ?? null)),
+		release: {...reference, revision: summaries[0]?.revision ?? null},
+		revisions: summaries.map((_, index) => buildRevision(summaries, index, completed[index] ?? null)),
 		believed: {
-			last: latest(read.map(({revision}) => revision)),
-			deployed: latest(read.filter(({labelStatus}) => labelStatus === 'deployed').map(({revision}) => revision)),
+			last: findMaxOrNull(visibleToHelm.map(({revision}) => revision)),
+			deployed: findMaxOrNull(visibleToHelm.filter(({labelStatus}) => labelStatus === 'deployed').map(({revision}) => revision)),
 		},
-		anomalies: findAnomalies(drafts, new Map(drafts.map((draft, index) => [draft, completed[index] ?? null]))),
+		anomalies: findAnomalies(summaries, new Map(summaries.map((summary, index) => [summary, completed[index] ?? null]))),
 		complete: records.every(({decoded}) => decoded !== null),
 	};
 };

@@ -1,4 +1,4 @@
-import type {Draft} from './draft.ts';
+import type {RecordSummary} from './draft.ts';
 import {isPending} from './status.ts';
 
 /**
@@ -7,9 +7,9 @@ import {isPending} from './status.ts';
  * A rollback leaves an earlier `pending-*` record unchanged (verified on Helm 3.22.0 and 4.3.1). That record no longer
  * locks the release, because Helm only checks the latest one.
  */
-export const releasedBy = (drafts: readonly Draft[], index: number): number | null => {
-	const draft = drafts[index];
-	return draft === undefined || !isPending(draft.status)
+export const findUnlockingRevision = (summaries: readonly RecordSummary[], index: number): number | null => {
+	const summary = summaries[index];
+	return summary === undefined || !isPending(summary.status)
 		? null
-		: drafts.slice(0, index).findLast(({read, status, revision}) => read && !isPending(status) && revision !== draft.revision)?.revision ?? null;
+		: summaries.slice(0, index).findLast(({read, status, revision}) => read && !isPending(status) && revision !== summary.revision)?.revision ?? null;
 };

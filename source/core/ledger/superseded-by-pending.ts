@@ -1,8 +1,8 @@
-import {readByHelm} from './believed.ts';
-import {describeText} from './description.ts';
-import {millisecondsOf} from './times.ts';
+import {getRevisionsVisibleToHelm} from './believed.ts';
+import {parseDescription} from './description.ts';
+import {parseTimestamp} from './times.ts';
 import type {History, Revision} from './types.ts';
-import {lastHelmWrite} from './writers.ts';
+import {getLastHelmWriteTime} from './writers.ts';
 
 /**
  * Returns the revision that a pending upgrade has already superseded, if any.
@@ -11,17 +11,17 @@ import {lastHelmWrite} from './writers.ts';
  * Timestamps have one-second resolution. A write in the same second as the upgrade's creation counts only for the
  * latest completed revision, and only if no failed rollback could have caused it.
  */
-export const supersededByPending = (history: History, pending: Revision): Revision | null => {
-	const created = millisecondsOf(pending.record.object.createdAt);
+export const findRevisionSupersededByPending = (history: History, pending: Revision): Revision | null => {
+	const created = parseTimestamp(pending.record.object.createdAt);
 	if (created === null || pending.status !== 'pending-upgrade') {
 		return null;
 	}
 
-	const below = readByHelm(history).filter(revision => revision !== pending);
-	const base = below.findIndex(({completed}) => completed === true);
-	const isBase = (index: number): boolean => index === base && history.believed.deployed === null && below.slice(0, base).every(({description}) => describeText(description).kind !== 'rollback-failed');
-	return below.find((revision, index) => {
-		const written = revision.status === 'superseded' ? lastHelmWrite(revision.record.object) : null;
-		return written !== null && (written > created || (written === created && isBase(index)));
+	const olderRevisions = getRevisionsVisibleToHelm(history).filter(revision => revision !== pending);
+	const baseIndex = olderRevisions.findIndex(({completed}) => completed === true);
+	const isBase = (index: number): boolean => index === baseIndex && history.believed.deployed === null && olderRevisions.slice(0, baseIndex).every(({description}) => parseDescription(description).kind !== 'rollback-failed');
+	return olderRevisions.find((revision, index) => {
+		const supersededAt = revision.status === 'superseded' ? getLastHelmWriteTime(revision.record.object) : null;
+		return supersededAt !== null && (supersededAt > created || (supersededAt === created && isBase(index)));
 	}) ?? null;
 };

@@ -1,10 +1,10 @@
 import type {StoredObject} from '../object/stored-object.ts';
-import type {DecodedRecord, Fault, Mismatch} from '../record/types.ts';
+import type {DecodedRecord, DecodeError, RecordMismatch} from '../record/types.ts';
 
 /** Helm's release statuses (`pkg/release/status.go`). */
-export type Status = 'unknown' | 'deployed' | 'uninstalled' | 'superseded' | 'failed' | 'uninstalling' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
+export type ReleaseStatus = 'unknown' | 'deployed' | 'uninstalled' | 'superseded' | 'failed' | 'uninstalling' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
 
-export type LedgerRecord = {
+export type ReleaseRecord = {
 	readonly object: StoredObject;
 	/** Null until the body is loaded. */
 	readonly decoded: DecodedRecord | null;
@@ -42,13 +42,13 @@ export type Anomaly = {
 };
 
 /** An interrupted `pending-*` revision that no longer locks the release, because revision `releasedBy` followed it. */
-type Scar = {readonly releasedBy: number};
+type AbandonedPendingRevision = {readonly releasedBy: number};
 
 export type Revision = {
 	/** Taken from the body, falling back to the label and then the object name. */
 	readonly revision: number | null;
 	/** Taken from the body, falling back to the label. */
-	readonly status: Status | string | null;
+	readonly status: ReleaseStatus | string | null;
 	readonly statusSource: 'body' | 'label';
 	readonly description: string | null;
 	readonly chart: string | null;
@@ -64,11 +64,11 @@ export type Revision = {
 	/** Null if the status and description are inconclusive or the body is not loaded. */
 	readonly completed: boolean | null;
 	/** Set if this is an abandoned pending revision. */
-	readonly scar: Scar | null;
+	readonly scar: AbandonedPendingRevision | null;
 	/** The decode error, if any. */
-	readonly fault: Fault | null;
-	readonly mismatches: readonly Mismatch[];
-	readonly record: LedgerRecord;
+	readonly fault: DecodeError | null;
+	readonly mismatches: readonly RecordMismatch[];
+	readonly record: ReleaseRecord;
 };
 
 export type LockVerdict = 'held' | 'stale' | 'final-write-lost' | 'cannot-tell' | 'none';
@@ -101,7 +101,7 @@ export type ReleaseRow = {
 	readonly name: string;
 	readonly driver: 'secret' | 'configmap' | 'sql';
 	readonly revision: number | null;
-	readonly status: Status | string | null;
+	readonly status: ReleaseStatus | string | null;
 	/** The latest record's most recent managedFields or creation time. RFC 3339 in UTC. */
 	readonly updated: string | null;
 	readonly created: string | null;
@@ -115,5 +115,5 @@ export type ReleaseRow = {
 	readonly faults: ReadonlyArray<{readonly code: string; readonly message: string}>;
 	/** The newest earlier revision labeled deployed or superseded, if any. */
 	readonly lastGood: number | null;
-	readonly newest: LedgerRecord;
+	readonly newest: ReleaseRecord;
 };

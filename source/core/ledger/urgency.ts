@@ -1,7 +1,7 @@
-import {compareText, firstDifference} from './compare.ts';
-import {isOverdue, type LockClock} from './lock-clock.ts';
+import {compareText, chainComparisons} from './compare.ts';
+import {exceedsStaleThreshold, type LockClock} from './lock-clock.ts';
 import {isPending} from './status.ts';
-import {millisecondsOf} from './times.ts';
+import {parseTimestamp} from './times.ts';
 import type {ReleaseRow} from './types.ts';
 
 /**
@@ -10,23 +10,23 @@ import type {ReleaseRow} from './types.ts';
  */
 export type Urgency = 'broken' | 'running' | 'fine' | 'gone';
 
-const order: readonly Urgency[] = ['broken', 'running', 'fine', 'gone'];
+const urgencySortOrder: readonly Urgency[] = ['broken', 'running', 'fine', 'gone'];
 
 /** These errors do not make a release count as broken. */
-const harmless = new Set(['helm2']);
+const informationalErrorCodes = new Set(['helm2']);
 
 /**
  * A pending or uninstalling release counts as running until the stale threshold has passed since its creation (for
  * `uninstalling`, since its last change). If its age is unknown, it counts as broken.
  */
-export const urgencyOf = (row: ReleaseRow, clock: LockClock): Urgency => {
-	if (row.faults.some(({code}) => !harmless.has(code))) {
+export const getReleaseUrgency = (row: ReleaseRow, clock: LockClock): Urgency => {
+	if (row.faults.some(({code}) => !informationalErrorCodes.has(code))) {
 		return 'broken';
 	}
 
 	if (isPending(row.status) || row.status === 'uninstalling') {
 		const since = row.status === 'uninstalling' ? row.updated : row.created;
-		return isOverdue(millisecondsOf(since), clock) === false ? 'running' : 'broken';
+		return exceedsStaleThreshold(parseTimestamp(since), clock) === false ? 'running' : 'broken';
 	}
 
 	if (row.status === 'uninstalled') {
@@ -36,7 +36,7 @@ export const urgencyOf = (row: ReleaseRow, clock: LockClock): Urgency => {
 	return row.status === 'deployed' ? 'fine' : 'broken';
 };
 
-const weight: Readonly<Record<string, number>> = {
+const statusSortWeights: Readonly<Record<string, number>> = {
 	'pending-upgrade': 0,
 	'pending-rollback': 1,
 	'pending-install': 2,
@@ -45,12 +45,12 @@ const weight: Readonly<Record<string, number>> = {
 };
 
 /** Orders broken releases: pending, failed, unreadable, uninstalling, then deployed. */
-const weightOf = (row: ReleaseRow): number => weight[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
+const getStatusSortWeight = (row: ReleaseRow): number => statusSortWeights[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
 
 /** Breaks ties by status, namespace and name, so the order is deterministic. */
-export const worstFirst = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] => rows
-	.map(row => ({row, urgency: order.indexOf(urgencyOf(row, clock)), weight: weightOf(row)}))
-	.toSorted((a, b) => firstDifference(
+export const sortByUrgency = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] => rows
+	.map(row => ({row, urgency: urgencySortOrder.indexOf(getReleaseUrgency(row, clock)), weight: getStatusSortWeight(row)}))
+	.toSorted((a, b) => chainComparisons(
 		a.urgency - b.urgency,
 		a.urgency === 0 ? a.weight - b.weight : 0,
 		compareText(a.row.namespace ?? '', b.row.namespace ?? ''),

@@ -1,5 +1,5 @@
 /** Formats numbers as `2, 3 and 5`, collapsing runs of three or more into `2 to 5`. */
-export const listNumbers = (numbers: readonly number[]): string => {
+export const formatNumberRanges = (numbers: readonly number[]): string => {
 	const sorted = [...new Set(numbers)].toSorted((a, b) => a - b);
 	const parts: string[] = [];
 	for (let index = 0; index < sorted.length;) {
@@ -17,18 +17,18 @@ export const listNumbers = (numbers: readonly number[]): string => {
 		index = end + 1;
 	}
 
-	return joinAnd(parts);
+	return joinWithAnd(parts);
 };
 
 /** Joins items as `a`, `a and b` or `a, b and c`. */
-export const joinAnd = (parts: readonly string[]): string => parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+export const joinWithAnd = (parts: readonly string[]): string => parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** Returns `revision 2` or `revisions 2 and 3`. */
-export const revisionsInWords = (numbers: readonly number[]): string => `${new Set(numbers).size === 1 ? 'revision' : 'revisions'} ${listNumbers(numbers)}`;
+export const formatRevisionList = (numbers: readonly number[]): string => `${new Set(numbers).size === 1 ? 'revision' : 'revisions'} ${formatNumberRanges(numbers)}`;
 
 /** Returns `revision 2`, or the object name if the revision is unknown. */
-export const recordInWords = (revision: number | null, name: string): string => revision === null ? name : `revision ${revision}`;
+export const formatRecordLabel = (revision: number | null, name: string): string => revision === null ? name : `revision ${revision}`;
 
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const numbersOf = (drafts: ReadonlyArray<{readonly revision: number | null}>): readonly number[] => drafts.map(({revision}) => revision).filter(revision => revision !== null);
+export const getRevisionNumbers = (records: ReadonlyArray<{readonly revision: number | null}>): readonly number[] => records.map(({revision}) => revision).filter(revision => revision !== null);

@@ -1,7 +1,7 @@
 import type {JournalEntry} from '../journal/journal-text.ts';
-import {millisecondsOf} from '../ledger/times.ts';
-import type {Known} from '../problem/known.ts';
-import {ago} from '../text/times.ts';
+import {parseTimestamp} from '../ledger/times.ts';
+import type {MaybeKnown} from '../problem/known.ts';
+import {formatAge} from '../text/times.ts';
 
 /** A local Helm process started by an earlier helm-triage run, identified by its log file. */
 export type HelmProcess = {
@@ -15,7 +15,7 @@ export type HelmProcess = {
 };
 
 /** A Helm run with no outcome in the journal, because the terminal was lost or helm-triage was killed. */
-export type OwnRun = {
+export type UnfinishedHelmRun = {
 	readonly started: number;
 	/** When the journal was read. Like `started`, this uses the local clock. */
 	readonly seen: number;
@@ -31,44 +31,44 @@ export type OwnRun = {
 };
 
 /** The maximum gap between a journal entry and the creation of Helm's log file. */
-const slack = 10_000;
+const startTimeToleranceMs = 10_000;
 
 /** The same limit for runs that are also matched by process ID. */
 const maxStartDelayMs = 300_000;
 
 /** Whether a Helm process or log belongs to the journal entry that announced the run. Logs are stamped in whole seconds. */
-export const isRunOf = ({time, pid}: JournalEntry, {started, parentPid}: Pick<HelmProcess, 'started' | 'parentPid'>): boolean => {
+export const matchesJournalEntry = ({time, pid}: JournalEntry, {started, parentPid}: Pick<HelmProcess, 'started' | 'parentPid'>): boolean => {
 	const delay = started - Date.parse(time);
-	return parentPid === pid && (pid === undefined ? Math.abs(delay) <= slack : delay > -1000 && delay <= maxStartDelayMs);
+	return parentPid === pid && (pid === undefined ? Math.abs(delay) <= startTimeToleranceMs : delay > -1000 && delay <= maxStartDelayMs);
 };
 
 /** Whether this entry was written just before Helm started. */
-export const isStart = ({step, result}: JournalEntry): boolean => step === 'run' && result === 'started';
+export const isHelmStartEntry = ({step, result}: JournalEntry): boolean => step === 'run' && result === 'started';
 
 /** Returns a release's last Helm run if it has no recorded outcome. `entries` must be sorted oldest first. */
-export const ownRunOf = (entries: readonly JournalEntry[], running: readonly HelmProcess[], seen: number): OwnRun | null => {
-	const index = entries.findLastIndex(entry => isStart(entry));
+export const findUnfinishedHelmRun = (entries: readonly JournalEntry[], running: readonly HelmProcess[], readAt: number): UnfinishedHelmRun | null => {
+	const index = entries.findLastIndex(entry => isHelmStartEntry(entry));
 	const start = entries[index];
-	const started = millisecondsOf(start?.time ?? null);
+	const started = parseTimestamp(start?.time ?? null);
 	if (start === undefined || started === null || entries.slice(index + 1).some(({digest, step, result}) => digest === start.digest && (step === 'run' || (step === null && result !== 'started')))) {
 		return null;
 	}
 
 	return {
 		started,
-		seen,
+		seen: readAt,
 		person: start.person,
 		action: start.action,
-		helm: running.find(candidate => isRunOf(start, candidate)) ?? null,
+		helm: running.find(candidate => matchesJournalEntry(start, candidate)) ?? null,
 	};
 };
 
-export const ownRunInWords = ({started, seen, person, action, helm}: OwnRun): string => {
-	const began = `helm-triage started ${action === 'rollback' ? 'a rollback' : `an ${action}`} ${ago(started, seen, 'sentence')}${person === null ? '' : ` (${person})`}`;
+export const describeUnfinishedHelmRun = ({started, seen: readAt, person: user, action, helm}: UnfinishedHelmRun): string => {
+	const prefix = `helm-triage started ${action === 'rollback' ? 'a rollback' : `an ${action}`} ${formatAge(started, readAt, 'sentence')}${user === null ? '' : ` (${user})`}`;
 	return helm === null
-		? `${began} but recorded no outcome; its Helm process is not running on this machine`
-		: `${began}, and Helm (process ${helm.pid}) is still running on this machine${helm.lastLine === '' ? '' : `: ${helm.lastLine}`}`;
+		? `${prefix} but recorded no outcome; its Helm process is not running on this machine`
+		: `${prefix}, and Helm (process ${helm.pid}) is still running on this machine${helm.lastLine === '' ? '' : `: ${helm.lastLine}`}`;
 };
 
 /** Describes the local Helm process that is working on the release, if there is one. */
-export const describeRunningHelm = (run: Known<OwnRun | null>): string | null => run.known && run.value?.helm ? ownRunInWords(run.value) : null;
+export const describeRunningHelm = (run: MaybeKnown<UnfinishedHelmRun | null>): string | null => run.known && run.value?.helm ? describeUnfinishedHelmRun(run.value) : null;

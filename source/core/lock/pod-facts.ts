@@ -1,6 +1,6 @@
-import {objectsAt, specOf, statusOf, textListAt} from '../health/read.ts';
-import {latest, millisecondsOf} from '../ledger/times.ts';
-import {filledTextAt, isApiObject, objectAt, textAt, textsAt, type ApiObject} from '../object/api-value.ts';
+import {getObjectList, getSpec, getResourceStatus, getStringList} from '../health/read.ts';
+import {findMaxOrNull, parseTimestamp} from '../ledger/times.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField, getStringMapField, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** The pod details needed to decide whether it ran a Helm client. */
@@ -19,11 +19,11 @@ export type PodFacts = {
 	readonly ended: number | null;
 };
 
-const timesOf = (status: ApiObject): {readonly starts: ReadonlyArray<number | null>; readonly ends: ReadonlyArray<number | null>} => {
-	const states = objectsAt(status, 'containerStatuses').map(container => objectAt(container, 'state'));
+const getContainerTimes = (status: ApiObject): {readonly starts: ReadonlyArray<number | null>; readonly ends: ReadonlyArray<number | null>} => {
+	const states = getObjectList(status, 'containerStatuses').map(container => getObjectField(container, 'state'));
 	return {
-		starts: states.filter(state => Object.hasOwn(state, 'running')).map(state => millisecondsOf(textAt(objectAt(state, 'running'), 'startedAt'))),
-		ends: states.filter(state => Object.hasOwn(state, 'terminated')).map(state => millisecondsOf(textAt(objectAt(state, 'terminated'), 'finishedAt'))),
+		starts: states.filter(state => Object.hasOwn(state, 'running')).map(state => parseTimestamp(getStringField(getObjectField(state, 'running'), 'startedAt'))),
+		ends: states.filter(state => Object.hasOwn(state, 'terminated')).map(state => parseTimestamp(getStringField(getObjectField(state, 'terminated'), 'finishedAt'))),
 	};
 };
 
@@ -31,27 +31,27 @@ const timesOf = (status: ApiObject): {readonly starts: ReadonlyArray<number | nu
  * Returns null if the value is not an API object. Container start times take precedence over the pod's, because a
  * restarted container is a new process.
  */
-export const podFacts = (pod: JsonValue): PodFacts | null => {
+export const extractPodFacts = (pod: JsonValue): PodFacts | null => {
 	if (!isApiObject(pod)) {
 		return null;
 	}
 
-	const metadata = objectAt(pod, 'metadata');
-	const [spec, status] = [specOf(pod), statusOf(pod)];
-	const containers = [...objectsAt(spec, 'initContainers'), ...objectsAt(spec, 'containers')];
-	const phase = filledTextAt(status, 'phase') ?? '';
+	const metadata = getObjectField(pod, 'metadata');
+	const [spec, status] = [getSpec(pod), getResourceStatus(pod)];
+	const containers = [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')];
+	const phase = getNonEmptyStringField(status, 'phase') ?? '';
 	const state = phase === 'Succeeded' || phase === 'Failed' ? 'ended' : 'running';
-	const {starts, ends} = timesOf(status);
-	const begun = starts.filter(time => time !== null);
+	const {starts, ends} = getContainerTimes(status);
+	const startTimes = starts.filter(time => time !== null);
 	return {
-		namespace: textAt(metadata, 'namespace') ?? '',
-		name: textAt(metadata, 'name') ?? '',
-		labels: textsAt(metadata, 'labels'),
-		annotations: textsAt(metadata, 'annotations'),
-		images: containers.map(container => textAt(container, 'image') ?? ''),
-		commands: containers.map(container => [...textListAt(container, 'command'), ...textListAt(container, 'args')].join(' ')),
+		namespace: getStringField(metadata, 'namespace') ?? '',
+		name: getStringField(metadata, 'name') ?? '',
+		labels: getStringMapField(metadata, 'labels'),
+		annotations: getStringMapField(metadata, 'annotations'),
+		images: containers.map(container => getStringField(container, 'image') ?? ''),
+		commands: containers.map(container => [...getStringList(container, 'command'), ...getStringList(container, 'args')].join(' ')),
 		state,
-		started: begun.length > 0 ? Math.min(...begun) : millisecondsOf(filledTextAt(status, 'startTime') ?? textAt(metadata, 'creationTimestamp')),
-		ended: state === 'ended' ? latest(ends) : null,
+		started: startTimes.length > 0 ? Math.min(...startTimes) : parseTimestamp(getNonEmptyStringField(status, 'startTime') ?? getStringField(metadata, 'creationTimestamp')),
+		ended: state === 'ended' ? findMaxOrNull(ends) : null,
 	};
 };

@@ -1,24 +1,24 @@
-import type {StoredObject, Writer} from '../object/stored-object.ts';
+import type {StoredObject, FieldManagerEntry} from '../object/stored-object.ts';
 
 /** The metadata needed to detect that a resource changed, and who changed it. */
 export type SampledObject = {
 	readonly address: string;
 	readonly uid: string | null;
 	readonly resourceVersion: string | null;
-	readonly writers: readonly Writer[];
+	readonly writers: readonly FieldManagerEntry[];
 };
 
 /**
  * Release records and resources at one point in time. In `objects`, a missing resource is null and an unreadable one
  * has no entry.
  */
-export type Sample = {
+export type ActivitySample = {
 	readonly records: readonly StoredObject[];
 	readonly objects: ReadonlyMap<string, SampledObject | null>;
 };
 
 /** A record or resource that was created, updated or deleted between two samples. */
-export type Movement = {
+export type ObservedChange = {
 	/** The release record's label or the resource's address. */
 	readonly what: string;
 	readonly change: 'made' | 'written' | 'taken away';
@@ -34,10 +34,10 @@ export type Movement = {
  * The difference between two samples of a pending release. Inactivity is inconclusive, because a waiting Helm client
  * writes nothing.
  */
-export type Samples = {
+export type SampleComparison = {
 	/** The time between the samples. */
 	readonly seconds: number;
-	readonly moved: readonly Movement[];
+	readonly moved: readonly ObservedChange[];
 	/** The number of resources included in both samples. */
 	readonly objects: number;
 };
@@ -48,15 +48,15 @@ export type Samples = {
  * `writer`: it is the controller named by the record's field manager.
  * `time`: it is a job runner that was running when the record was created.
  */
-export type RunnerTie = 'release' | 'writer' | 'time';
+export type RunnerMatchReason = 'release' | 'writer' | 'time';
 
 /** A pod that may run, or have run, the Helm client that holds a lock. */
-export type Runner = {
+export type RunnerPod = {
 	/** The display name, such as `a GitLab runner`. */
-	readonly words: string;
+	readonly label: string;
 	readonly namespace: string;
 	readonly pod: string;
-	readonly tie: RunnerTie;
+	readonly tie: RunnerMatchReason;
 	readonly state: 'running' | 'ended';
 	/** When the current containers started and the last one terminated, in epoch milliseconds. */
 	readonly started: number | null;
@@ -64,8 +64,8 @@ export type Runner = {
 };
 
 /** The matching pods, the namespaces searched, and the list requests that failed. */
-export type Runners = {
-	readonly found: readonly Runner[];
-	readonly looked: readonly string[];
-	readonly unread: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
+export type RunnerSearchResult = {
+	readonly found: readonly RunnerPod[];
+	readonly searched: readonly string[];
+	readonly readErrors: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

@@ -4,10 +4,10 @@ export type KindScope = {readonly apiVersion: string; readonly kind: string; rea
 export type ObjectName = {readonly apiVersion: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
 
 /** Returns an empty string for the core group. */
-export const groupOf = (apiVersion: string): string => apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
+export const getApiGroup = (apiVersion: string): string => apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
 
 // Built-in cluster-scoped kinds, for backends without API discovery.
-const clusterScoped: ReadonlySet<string> = new Set([
+const clusterScopedKinds: ReadonlySet<string> = new Set([
 	'/Namespace',
 	'/Node',
 	'/PersistentVolume',
@@ -46,10 +46,10 @@ const clusterScoped: ReadonlySet<string> = new Set([
  * Unknown kinds count as namespaced; Helm cannot build them anyway.
  */
 export const isNamespaced = (apiVersion: string, kind: string, served: readonly KindScope[] | null): boolean => {
-	const group = groupOf(apiVersion);
-	const candidates = (served ?? []).filter(entry => entry.kind === kind && groupOf(entry.apiVersion) === group);
+	const group = getApiGroup(apiVersion);
+	const candidates = (served ?? []).filter(entry => entry.kind === kind && getApiGroup(entry.apiVersion) === group);
 	const found = candidates.find(entry => entry.apiVersion === apiVersion) ?? candidates[0];
-	return found?.namespaced ?? !clusterScoped.has(`${group}/${kind}`);
+	return found?.namespaced ?? !clusterScopedKinds.has(`${group}/${kind}`);
 };
 
 /**
@@ -57,7 +57,7 @@ export const isNamespaced = (apiVersion: string, kind: string, served: readonly 
  * The version is left out because Helm matches resources across revisions by group, kind, namespace and name
  * (`pkg/kube/resource.go`).
  */
-export const addressOf = ({apiVersion, kind, namespace, name}: ObjectName): string => {
-	const group = groupOf(apiVersion);
+export const formatResourceAddress = ({apiVersion, kind, namespace, name}: ObjectName): string => {
+	const group = getApiGroup(apiVersion);
 	return [group === '' ? kind : `${kind}.${group}`, ...namespace === null ? [] : [namespace], name].join('/');
 };

@@ -1,5 +1,5 @@
 /** The unparsed text between two `---` separators. */
-export type Chunk = {
+export type RawDocument = {
 	readonly text: string;
 	/**
 	 * Manifest offsets of the text (`start`) and of its separator (`opens`). They are equal if there is no separator.
@@ -18,17 +18,17 @@ export type Chunk = {
 
 // `^` with the m flag would also match after U+2028 or a lone carriage return, which Helm does not treat as line
 // breaks.
-const separator = /(?<![^\n])---[\t ]*/gv;
-const comment = /^\s*#/v;
+const documentSeparatorPattern = /(?<![^\n])---[\t ]*/gv;
+const commentLinePattern = /^\s*#/v;
 
-const glues = (rest: string): boolean => rest.trim() !== '' && !comment.test(rest);
+const hasInlineContent = (rest: string): boolean => rest.trim() !== '' && !commentLinePattern.test(rest);
 
-const lineEnd = (text: string, from: number): number => {
+const findLineEnd = (text: string, from: number): number => {
 	const end = text.indexOf('\n', from);
 	return end === -1 ? text.length : end + 1;
 };
 
-const countLines = (text: string, from: number, to: number): number => {
+const countNewlines = (text: string, from: number, to: number): number => {
 	let lines = 0;
 	for (let at = text.indexOf('\n', from); at !== -1 && at < to; at = text.indexOf('\n', at + 1)) {
 		lines++;
@@ -37,9 +37,9 @@ const countLines = (text: string, from: number, to: number): number => {
 	return lines;
 };
 
-type Place = Omit<Chunk, 'text' | 'start'>;
+type RawDocumentLocation = Omit<RawDocument, 'text' | 'start'>;
 
-const isWorthIt = (text: string, {isFirst}: Place): boolean => !isFirst || text.trim() !== '';
+const shouldEmitDocument = (text: string, {isFirst}: RawDocumentLocation): boolean => !isFirst || text.trim() !== '';
 
 /**
  * Splits a manifest at every line that starts with `---`, as Helm does (`pkg/releaseutil/manifest.go` in Helm 3,
@@ -48,32 +48,32 @@ const isWorthIt = (text: string, {isFirst}: Place): boolean => !isFirst || text.
  * before the first separator is a document too. An indented `---` never splits; an unindented one always does, even in
  * a block scalar. Supports LF and CRLF.
  */
-export function * chunks(manifest: string): Generator<Chunk> {
+export function * splitRawDocuments(manifest: string): Generator<RawDocument> {
 	let start = 0;
-	let place: Place = {opens: 0, line: 1, column: 1, glued: false, isFirst: true};
-	for (const match of manifest.matchAll(separator)) {
+	let location: RawDocumentLocation = {opens: 0, line: 1, column: 1, glued: false, isFirst: true};
+	for (const match of manifest.matchAll(documentSeparatorPattern)) {
 		const text = manifest.slice(start, match.index);
-		if (isWorthIt(text, place)) {
-			yield {text, start, ...place};
+		if (shouldEmitDocument(text, location)) {
+			yield {text, start, ...location};
 		}
 
-		const line = place.line + countLines(manifest, start, match.index);
+		const line = location.line + countNewlines(manifest, start, match.index);
 		const after = match.index + match[0].length;
-		const end = lineEnd(manifest, after);
+		const end = findLineEnd(manifest, after);
 		const rest = manifest.slice(after, end);
-		const isAlone = rest.trim() === '';
-		start = isAlone ? end : after;
-		place = {
+		const isBareSeparator = rest.trim() === '';
+		start = isBareSeparator ? end : after;
+		location = {
 			opens: match.index,
-			line: isAlone && rest.endsWith('\n') ? line + 1 : line,
-			column: isAlone ? 1 : match[0].length + 1,
-			glued: glues(rest),
+			line: isBareSeparator && rest.endsWith('\n') ? line + 1 : line,
+			column: isBareSeparator ? 1 : match[0].length + 1,
+			glued: hasInlineContent(rest),
 			isFirst: false,
 		};
 	}
 
 	const text = manifest.slice(start);
-	if (isWorthIt(text, place)) {
-		yield {text, start, ...place};
+	if (shouldEmitDocument(text, location)) {
+		yield {text, start, ...location};
 	}
 }

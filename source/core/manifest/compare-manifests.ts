@@ -14,10 +14,10 @@ export type ManifestChanges = {
 	readonly before: ReadonlyMap<string, ManifestObject>;
 };
 
-type Line = {readonly end: number; readonly text: string};
+type ContentLine = {readonly end: number; readonly text: string};
 
 /** Skips blank lines and comments. Returns null at the end of the text. */
-const nextLine = (text: string, from: number): Line | null => {
+const findNextContentLine = (text: string, from: number): ContentLine | null => {
 	for (let start = from; start < text.length;) {
 		const found = text.indexOf('\n', start);
 		const end = found === -1 ? text.length : found + 1;
@@ -33,18 +33,18 @@ const nextLine = (text: string, from: number): Line | null => {
 };
 
 /** Ignores comments, blank lines and trailing whitespace, which differ between Helm versions for the same chart. */
-const saysSame = (one: string, other: string): boolean => {
-	if (one === other) {
+const hasSameContent = (left: string, right: string): boolean => {
+	if (left === right) {
 		return true;
 	}
 
-	let [own, theirs] = [nextLine(one, 0), nextLine(other, 0)];
-	while (own !== null && theirs !== null && own.text === theirs.text) {
-		own = nextLine(one, own.end);
-		theirs = nextLine(other, theirs.end);
+	let [leftLine, rightLine] = [findNextContentLine(left, 0), findNextContentLine(right, 0)];
+	while (leftLine !== null && rightLine !== null && leftLine.text === rightLine.text) {
+		leftLine = findNextContentLine(left, leftLine.end);
+		rightLine = findNextContentLine(right, rightLine.end);
 	}
 
-	return own === null && theirs === null;
+	return leftLine === null && rightLine === null;
 };
 
 /**
@@ -56,7 +56,7 @@ export const compareManifests = (current: readonly ManifestObject[], target: rea
 	const before = new Map(current.map(object => [object.address, object]));
 	const after = new Set(target.map(({address}) => address));
 	const kept = target.filter(({address}) => before.has(address));
-	const same = new Set(kept.filter(({address, document}) => saysSame(before.get(address)!.document.text, document.text)));
+	const same = new Set(kept.filter(({address, document}) => hasSameContent(before.get(address)!.document.text, document.text)));
 	return {
 		created: target.filter(({address}) => !before.has(address)),
 		changed: kept.filter(object => !same.has(object)),

@@ -1,15 +1,15 @@
 import {isMapping, type Mapping} from '../record/json-kinds.ts';
-import {wrongMetadata, type WrongPart} from './object-meta.ts';
-import {filledStringAt, stringsAt} from './plain.ts';
-import type {ManifestDocument, ManifestFaultCode} from './types.ts';
+import {findMetadataTypeErrors, type TypeMismatch} from './object-meta.ts';
+import {getManifestString, getManifestStringMap} from './plain.ts';
+import type {ManifestDocument, ManifestErrorCode} from './types.ts';
 
 /** The type and identifying metadata of a document. */
-type Head = Pick<ManifestDocument, 'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'>;
+type ResourceHeader = Pick<ManifestDocument, 'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'>;
 
 /** An error located by field path, before its line and column are resolved. */
-export type HeadFault = {readonly code: ManifestFaultCode; readonly message: string; readonly path: WrongPart['path']};
+export type HeaderError = {readonly code: ManifestErrorCode; readonly message: string; readonly path: TypeMismatch['path']};
 
-export const emptyHead: Head = {
+export const emptyResourceHeader: ResourceHeader = {
 	apiVersion: null,
 	kind: null,
 	namespace: null,
@@ -19,21 +19,21 @@ export const emptyHead: Head = {
 	annotations: {},
 };
 
-const nameWords = 'quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers';
+const quotingHint = 'quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers';
 
-const wordsOf = ({path, expected}: WrongPart): string => {
-	const where = path.map(part => typeof part === 'number' ? `[${part}]` : part).join('.').replaceAll('.[', '[');
-	return expected === 'text' ? `${where} must be a string: ${nameWords}.` : `${where} must be ${expected}.`;
+const describeTypeMismatch = ({path, expected}: TypeMismatch): string => {
+	const fieldPath = path.map(part => typeof part === 'number' ? `[${part}]` : part).join('.').replaceAll('.[', '[');
+	return expected === 'text' ? `${fieldPath} must be a string: ${quotingHint}.` : `${fieldPath} must be ${expected}.`;
 };
 
-const metadataFault = (part: WrongPart): HeadFault => {
+const toMetadataError = (part: TypeMismatch): HeaderError => {
 	const isName = part.path.length === 2 && ['name', 'namespace', 'generateName'].includes(String(part.path[1]));
 	return isName
-		? {code: 'bad-name', message: `The name or namespace must be a string: ${nameWords}.`, path: part.path}
-		: {code: 'bad-metadata', message: wordsOf(part), path: part.path};
+		? {code: 'bad-name', message: `The name or namespace must be a string: ${quotingHint}.`, path: part.path}
+		: {code: 'bad-metadata', message: describeTypeMismatch(part), path: part.path};
 };
 
-const versionFaults = ({apiVersion}: Mapping): HeadFault[] => {
+const validateApiVersion = ({apiVersion}: Mapping): HeaderError[] => {
 	if ((apiVersion ?? '') === '') {
 		return [{code: 'no-api-version', message: 'The resource has no apiVersion.', path: []}];
 	}
@@ -48,12 +48,12 @@ const versionFaults = ({apiVersion}: Mapping): HeadFault[] => {
  * `metadata` field of the wrong type (`cannot unmarshal bool into Go struct field ObjectMeta.metadata.name`, verified
  * on Helm 3.22.0 and 4.3.1).
  */
-export const headFaults = (value: Mapping): readonly HeadFault[] => {
-	const {name, generateName} = headOf(value);
-	const metadata = wrongMetadata(value['metadata']).map(part => metadataFault(part));
+export const validateResourceHeader = (value: Mapping): readonly HeaderError[] => {
+	const {name, generateName} = readResourceHeader(value);
+	const metadata = findMetadataTypeErrors(value['metadata']).map(part => toMetadataError(part));
 	return [
-		...filledStringAt(value, 'kind') === null ? [{code: 'no-kind', message: 'The resource has no kind.', path: []} as const] : [],
-		...versionFaults(value),
+		...getManifestString(value, 'kind') === null ? [{code: 'no-kind', message: 'The resource has no kind.', path: []} as const] : [],
+		...validateApiVersion(value),
 		...metadata,
 		...name === null && generateName === null && !metadata.some(({code, path}) => code === 'bad-name' || path.length === 1)
 			? [{code: 'no-name', message: 'The resource has no name.', path: []} as const]
@@ -61,15 +61,15 @@ export const headFaults = (value: Mapping): readonly HeadFault[] => {
 	];
 };
 
-export const headOf = (value: Mapping): Head => {
+export const readResourceHeader = (value: Mapping): ResourceHeader => {
 	const metadata = isMapping(value['metadata']) ? value['metadata'] : {};
 	return {
-		apiVersion: filledStringAt(value, 'apiVersion'),
-		kind: filledStringAt(value, 'kind'),
-		namespace: filledStringAt(metadata, 'namespace'),
-		name: filledStringAt(metadata, 'name'),
-		generateName: filledStringAt(metadata, 'generateName'),
-		labels: stringsAt(metadata, 'labels'),
-		annotations: stringsAt(metadata, 'annotations'),
+		apiVersion: getManifestString(value, 'apiVersion'),
+		kind: getManifestString(value, 'kind'),
+		namespace: getManifestString(metadata, 'namespace'),
+		name: getManifestString(metadata, 'name'),
+		generateName: getManifestString(metadata, 'generateName'),
+		labels: getManifestStringMap(metadata, 'labels'),
+		annotations: getManifestStringMap(metadata, 'annotations'),
 	};
 };

@@ -1,17 +1,17 @@
-import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
+import {isApiObject, getObjectField, getStringField} from '../object/api-value.ts';
 import type {ObjectName} from './address.ts';
 
 /** A missing apiVersion, kind or name becomes an empty string. */
-export const liveName = (live: unknown): ObjectName => {
+export const getLiveObjectName = (live: unknown): ObjectName => {
 	const value = isApiObject(live) ? live : {};
-	const metadata = objectAt(value, 'metadata');
+	const metadata = getObjectField(value, 'metadata');
 	return {
-		apiVersion: textAt(value, 'apiVersion') ?? '',
-		kind: textAt(value, 'kind') ?? '',
-		namespace: textAt(metadata, 'namespace'),
-		name: textAt(metadata, 'name') ?? '',
+		apiVersion: getStringField(value, 'apiVersion') ?? '',
+		kind: getStringField(value, 'kind') ?? '',
+		namespace: getStringField(metadata, 'namespace'),
+		name: getStringField(metadata, 'name') ?? '',
 	};
 };
 
 /** Names a resource in a message, such as `ConfigMap web in shop`. */
-export const liveWords = ({kind, namespace, name}: ObjectName): string => `${kind} ${name}${namespace === null ? '' : ` in ${namespace}`}`;
+export const describeObjectName = ({kind, namespace, name}: ObjectName): string => `${kind} ${name}${namespace === null ? '' : ` in ${namespace}`}`;

@@ -1,5 +1,5 @@
-import {addressOf, isNamespaced, type KindScope, type ObjectName} from './address.ts';
-import {knownKinds} from './declared-kinds.ts';
+import {formatResourceAddress, isNamespaced, type KindScope, type ObjectName} from './address.ts';
+import {listKnownKinds} from './declared-kinds.ts';
 import type {ManifestDocument} from './types.ts';
 
 /** A manifest resource with its namespace and address resolved. */
@@ -14,20 +14,20 @@ export type ManifestObject = {
 };
 
 /** Returns null if the document has no apiVersion, kind or name. */
-const placeOf = (document: ManifestDocument, release: string, served: readonly KindScope[] | null): ObjectName | null => {
+const resolveObjectName = (document: ManifestDocument, releaseNamespace: string, served: readonly KindScope[] | null): ObjectName | null => {
 	const {apiVersion, kind, name, namespace} = document;
 	return apiVersion === null || kind === null || name === null
 		? null
-		: {apiVersion, kind, namespace: isNamespaced(apiVersion, kind, served) ? namespace ?? release : null, name};
+		: {apiVersion, kind, namespace: isNamespaced(apiVersion, kind, served) ? namespace ?? releaseNamespace : null, name};
 };
 
 /**
  * Also works for invalid documents. Returns null if the resource is unnamed or uses `generateName`. `served` is the
  * discovery result, if available.
  */
-export const documentAddress = (document: ManifestDocument, release: string, served: readonly KindScope[] | null): string | null => {
-	const place = placeOf(document, release, served);
-	return place === null ? null : addressOf(place);
+export const getDocumentAddress = (document: ManifestDocument, releaseNamespace: string, served: readonly KindScope[] | null): string | null => {
+	const objectName = resolveObjectName(document, releaseNamespace, served);
+	return objectName === null ? null : formatResourceAddress(objectName);
 };
 
 /**
@@ -36,10 +36,10 @@ export const documentAddress = (document: ManifestDocument, release: string, ser
  * Scopes come from discovery (`served`, if available) and the CRDs in the manifest. Resources that are invalid or use
  * `generateName` have no address and are omitted.
  */
-export const manifestObjects = (documents: readonly ManifestDocument[], namespace: string, served: readonly KindScope[] | null): readonly ManifestObject[] => {
-	const kinds = knownKinds(documents, served);
+export const resolveManifestObjects = (documents: readonly ManifestDocument[], namespace: string, served: readonly KindScope[] | null): readonly ManifestObject[] => {
+	const kinds = listKnownKinds(documents, served);
 	return documents.flatMap(document => {
-		const place = document.content === 'object' ? placeOf(document, namespace, kinds) : null;
-		return place === null ? [] : [{...place, address: addressOf(place), document}];
+		const objectName = document.content === 'object' ? resolveObjectName(document, namespace, kinds) : null;
+		return objectName === null ? [] : [{...objectName, address: formatResourceAddress(objectName), document}];
 	});
 };

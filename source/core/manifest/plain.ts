@@ -2,15 +2,15 @@
 import {isMapping, type Mapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
 
-const valueAt = (value: Mapping, key: string): JsonValue => Object.hasOwn(value, key) ? value[key]! : null;
+const getOwnField = (value: Mapping, key: string): JsonValue => Object.hasOwn(value, key) ? value[key]! : null;
 
-export const filledStringAt = (value: Mapping, key: string): string | null => {
-	const inner = valueAt(value, key);
-	return typeof inner === 'string' && inner !== '' ? inner : null;
+export const getManifestString = (value: Mapping, key: string): string | null => {
+	const child = getOwnField(value, key);
+	return typeof child === 'string' && child !== '' ? child : null;
 };
 
 /** Keeps only the entries whose value is a string. */
-export const stringsAt = (value: Mapping, key: string): Readonly<Record<string, string>> => {
-	const inner = valueAt(value, key);
-	return isMapping(inner) ? Object.fromEntries(Object.entries(inner).filter((entry): entry is [string, string] => typeof entry[1] === 'string')) : {};
+export const getManifestStringMap = (value: Mapping, key: string): Readonly<Record<string, string>> => {
+	const child = getOwnField(value, key);
+	return isMapping(child) ? Object.fromEntries(Object.entries(child).filter((entry): entry is [string, string] => typeof entry[1] === 'string')) : {};
 };

@@ -1,15 +1,15 @@
 import type {JsonValue} from '../record/types.ts';
-import type {Chunk} from './chunks.ts';
-import type {WrongPart} from './object-meta.ts';
-import {readYaml} from './read-yaml.ts';
+import type {RawDocument} from './chunks.ts';
+import type {TypeMismatch} from './object-meta.ts';
+import {parseHelmYaml} from './read-yaml.ts';
 
 /** A one-based line and column in the whole manifest. */
-type Position = {readonly line: number; readonly column: number};
+type ManifestPosition = {readonly line: number; readonly column: number};
 
 /** Converts an offset in a document to its position in the manifest. */
-export type PositionAt = (offset: number) => Position;
+export type PositionResolver = (offset: number) => ManifestPosition;
 
-const lineStarts = (text: string): readonly number[] => {
+const findLineStarts = (text: string): readonly number[] => {
 	const starts = [0];
 	for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) {
 		starts.push(at + 1);
@@ -19,7 +19,7 @@ const lineStarts = (text: string): readonly number[] => {
 };
 
 /** Binary search for the line that contains the offset. */
-const lineOf = (starts: readonly number[], offset: number): number => {
+const findLineIndex = (starts: readonly number[], offset: number): number => {
 	let low = 0;
 	let high = starts.length - 1;
 	while (low < high) {
@@ -35,34 +35,34 @@ const lineOf = (starts: readonly number[], offset: number): number => {
 };
 
 /** Lines are indexed on first use, so documents that never need a position cost nothing. */
-export const positionsOf = (chunk: Chunk): PositionAt => {
+export const createPositionResolver = (rawDocument: RawDocument): PositionResolver => {
 	let starts: readonly number[] | null = null;
 	return offset => {
-		starts ??= lineStarts(chunk.text);
-		const index = lineOf(starts, Math.min(offset, chunk.text.length));
-		return {line: chunk.line + index, column: Math.min(offset, chunk.text.length) - starts[index]! + (index === 0 ? chunk.column : 1)};
+		starts ??= findLineStarts(rawDocument.text);
+		const index = findLineIndex(starts, Math.min(offset, rawDocument.text.length));
+		return {line: rawDocument.line + index, column: Math.min(offset, rawDocument.text.length) - starts[index]! + (index === 0 ? rawDocument.column : 1)};
 	};
 };
 
-export type Span = {readonly start: number; readonly end: number};
+export type DocumentSpan = {readonly start: number; readonly end: number};
 
 /**
  * Finds the text span of a field. For a missing or aliased field, returns the span of its closest ancestor in the text.
  */
-export type Locate = (path: WrongPart['path']) => Span;
+export type FieldLocator = (path: TypeMismatch['path']) => DocumentSpan;
 
 /** Parses the document again with source ranges, which only errors and lists need. */
-export function locator(text: string): Locate {
-	const read = readYaml(text, {hasPlaces: true});
-	if (!read.ok) {
+export function createFieldLocator(text: string): FieldLocator {
+	const parsed = parseHelmYaml(text, {withRanges: true});
+	if (!parsed.ok) {
 		return () => ({start: 0, end: text.length});
 	}
 
 	return path => {
-		let {value} = read;
-		let span: Span = {start: read.start, end: text.length};
+		let {value} = parsed;
+		let span: DocumentSpan = {start: parsed.start, end: text.length};
 		for (const part of path) {
-			const found = typeof value === 'object' && value !== null ? read.places?.get(value)?.get(part) : undefined;
+			const found = typeof value === 'object' && value !== null ? parsed.locations?.get(value)?.get(part) : undefined;
 			if (found === undefined) {
 				return span;
 			}

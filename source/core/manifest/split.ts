@@ -1,84 +1,84 @@
 import {isMapping, type Mapping} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import {chunks, type Chunk} from './chunks.ts';
-import {gluedFaults, valueFaults, type ValueFault} from './faults.ts';
-import {emptyHead, headFaults, headOf, type HeadFault} from './head.ts';
-import {isList, listItems} from './list-items.ts';
-import {locator, positionsOf, type Locate, type PositionAt, type Span} from './position.ts';
-import {linesOf, readDocument} from './read-document.ts';
-import type {ManifestDocument, ManifestFault} from './types.ts';
+import {splitRawDocuments, type RawDocument} from './chunks.ts';
+import {findSeparatorErrors, listValueWarnings, type ValueWarning} from './faults.ts';
+import {emptyResourceHeader, validateResourceHeader, readResourceHeader, type HeaderError} from './head.ts';
+import {isResourceList, flattenResourceList} from './list-items.ts';
+import {createFieldLocator, createPositionResolver, type FieldLocator, type PositionResolver, type DocumentSpan} from './position.ts';
+import {ensureTrailingNewline, parseRawDocument} from './read-document.ts';
+import type {ManifestDocument, ManifestError} from './types.ts';
 
-const sourceOf = (text: string): string | null => /^# Source: (?<path>.*\S)/mv.exec(text)?.groups?.['path'] ?? null;
+const findSourceTemplate = (text: string): string | null => /^# Source: (?<path>.*\S)/mv.exec(text)?.groups?.['path'] ?? null;
 
-const notAnObject: HeadFault = {code: 'not-an-object', message: 'This is not a Kubernetes resource: Helm expects a mapping with apiVersion and kind.', path: []};
-const badItems: HeadFault = {code: 'bad-items', message: 'Helm treats a resource with an items field as a list, but items is not an array.', path: ['items']};
-const nestedList: HeadFault = {code: 'nested-list', message: 'Helm does not support a list nested in another list.', path: []};
+const notAResourceError: HeaderError = {code: 'not-an-object', message: 'This is not a Kubernetes resource: Helm expects a mapping with apiVersion and kind.', path: []};
+const invalidItemsError: HeaderError = {code: 'bad-items', message: 'Helm treats a resource with an items field as a list, but items is not an array.', path: ['items']};
+const nestedListError: HeaderError = {code: 'nested-list', message: 'Helm does not support a list nested in another list.', path: []};
 
-const listFaults = (value: Mapping): readonly HeadFault[] => [
-	...headFaults(value).filter(({code}) => code !== 'no-name' && code !== 'no-api-version'),
-	...value['items'] === null || Array.isArray(value['items']) ? [] : [badItems],
+const validateResourceList = (value: Mapping): readonly HeaderError[] => [
+	...validateResourceHeader(value).filter(({code}) => code !== 'no-name' && code !== 'no-api-version'),
+	...value['items'] === null || Array.isArray(value['items']) ? [] : [invalidItemsError],
 ];
 
-const faultsOf = (value: JsonValue): readonly HeadFault[] => isMapping(value)
-	? (isList(value) ? listFaults(value) : headFaults(value))
-	: [notAnObject];
+const validateDocumentValue = (value: JsonValue): readonly HeaderError[] => isMapping(value)
+	? (isResourceList(value) ? validateResourceList(value) : validateResourceHeader(value))
+	: [notAResourceError];
 
 /** Removes the indentation of a list item so that it reads as a standalone document. */
-const dedented = (text: string, {start, end}: Span): string => {
+const dedentListItem = (text: string, {start, end}: DocumentSpan): string => {
 	const column = start - (text.lastIndexOf('\n', start - 1) + 1);
 	const indentation = ' '.repeat(column);
 	return text.slice(start, end).split('\n').map(line => line.startsWith(indentation) ? line.slice(column) : line).join('\n').trimEnd() + '\n';
 };
 
 /** State shared by all resources parsed from one YAML document. */
-type Reading = {
-	readonly chunk: Chunk;
+type DocumentContext = {
+	readonly chunk: RawDocument;
 	readonly source: string | null;
-	readonly at: PositionAt;
-	readonly glued: readonly ManifestFault[];
+	readonly at: PositionResolver;
+	readonly glued: readonly ManifestError[];
 };
 
-const createReading = (chunk: Chunk): Reading => ({
-	chunk,
-	source: sourceOf(chunk.text),
-	at: positionsOf(chunk),
-	glued: gluedFaults(chunk),
+const createDocumentContext = (rawDocument: RawDocument): DocumentContext => ({
+	chunk: rawDocument,
+	source: findSourceTemplate(rawDocument.text),
+	at: createPositionResolver(rawDocument),
+	glued: findSeparatorErrors(rawDocument),
 });
 
-const headFaultsAt = (locate: Locate, {at}: Reading, faults: readonly HeadFault[], path: HeadFault['path']): readonly ManifestFault[] => faults.map(({code, message, path: inner}) => ({code, message, ...at(locate([...path, ...inner]).start)}));
+const locateHeaderErrors = (locate: FieldLocator, {at: resolvePosition}: DocumentContext, errors: readonly HeaderError[], path: HeaderError['path']): readonly ManifestError[] => errors.map(({code, message, path: relativePath}) => ({code, message, ...resolvePosition(locate([...path, ...relativePath]).start)}));
 
-type Rest = Pick<ManifestDocument, 'content' | 'value' | 'faults'>;
+type DocumentContent = Pick<ManifestDocument, 'content' | 'value' | 'faults'>;
 
-const whole = ({chunk, source, at, glued}: Reading, offset: number, rest: Rest): ManifestDocument => ({
-	...isMapping(rest.value) ? headOf(rest.value) : emptyHead,
+const buildManifestDocument = ({chunk: rawDocument, source, at: resolvePosition, glued: separatorErrors}: DocumentContext, offset: number, rest: DocumentContent): ManifestDocument => ({
+	...isMapping(rest.value) ? readResourceHeader(rest.value) : emptyResourceHeader,
 	source,
-	line: at(offset).line,
-	text: chunk.text,
+	line: resolvePosition(offset).line,
+	text: rawDocument.text,
 	listed: null,
 	...rest,
-	faults: [...rest.faults, ...glued],
+	faults: [...rest.faults, ...separatorErrors],
 });
 
-function itemsOf(list: Mapping, reading: Reading, values: readonly ValueFault[]): readonly ManifestDocument[] {
-	const items = listItems(list);
+function buildListItemDocuments(list: Mapping, context: DocumentContext, valueWarnings: readonly ValueWarning[]): readonly ManifestDocument[] {
+	const items = flattenResourceList(list);
 	if (items.length === 0) {
 		return [];
 	}
 
-	const {annotations} = headOf(list);
-	const locate = locator(linesOf(reading.chunk.text));
+	const {annotations} = readResourceHeader(list);
+	const locate = createFieldLocator(ensureTrailingNewline(context.chunk.text));
 	const documents: ManifestDocument[] = [];
 	for (const {value, path, listed, isNested} of items) {
-		const faults = [...isNested ? [nestedList] : [], ...faultsOf(value)];
+		const errors = [...isNested ? [nestedListError] : [], ...validateDocumentValue(value)];
 		const span = locate(path);
-		const own = values.filter(({offset}) => offset >= span.start && offset < span.end).map(({fault}) => fault);
+		const itemWarnings = valueWarnings.filter(({offset}) => offset >= span.start && offset < span.end).map(({fault: error}) => error);
 		documents.push({
-			...whole(reading, span.start, {
-				content: faults.some(({code}) => code !== 'nested-list') ? 'faulty' : 'object',
+			...buildManifestDocument(context, span.start, {
+				content: errors.some(({code}) => code !== 'nested-list') ? 'faulty' : 'object',
 				value,
-				faults: [...headFaultsAt(locate, reading, faults, path), ...own],
+				faults: [...locateHeaderErrors(locate, context, errors, path), ...itemWarnings],
 			}),
-			text: dedented(reading.chunk.text, span),
+			text: dedentListItem(context.chunk.text, span),
 			listed: {...listed, annotations},
 		});
 	}
@@ -86,30 +86,30 @@ function itemsOf(list: Mapping, reading: Reading, values: readonly ValueFault[])
 	return documents;
 }
 
-function documentsOf(chunk: Chunk): readonly ManifestDocument[] {
-	const reading = createReading(chunk);
-	const read = readDocument(chunk);
-	if (!read.ok) {
-		const message = `This document is not valid YAML: ${read.message}.`;
-		return [whole(reading, chunk.text.search(/\S/v), {content: 'faulty', value: null, faults: [{code: 'not-yaml', message, ...reading.at(read.offset)}]})];
+function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocument[] {
+	const context = createDocumentContext(rawDocument);
+	const parsed = parseRawDocument(rawDocument);
+	if (!parsed.ok) {
+		const message = `This document is not valid YAML: ${parsed.message}.`;
+		return [buildManifestDocument(context, rawDocument.text.search(/\S/v), {content: 'faulty', value: null, faults: [{code: 'not-yaml', message, ...context.at(parsed.offset)}]})];
 	}
 
-	if (read.value === null) {
-		return [{...whole(reading, 0, {content: 'empty', value: null, faults: []}), line: chunk.line}];
+	if (parsed.value === null) {
+		return [{...buildManifestDocument(context, 0, {content: 'empty', value: null, faults: []}), line: rawDocument.line}];
 	}
 
-	const values = valueFaults(read, reading.at);
-	const faults = faultsOf(read.value);
-	if (faults.length > 0) {
-		return [whole(reading, read.start, {content: 'faulty', value: read.value, faults: [...headFaultsAt(locator(linesOf(chunk.text)), reading, faults, []), ...values.map(({fault}) => fault)]})];
+	const valueWarnings = listValueWarnings(parsed, context.at);
+	const errors = validateDocumentValue(parsed.value);
+	if (errors.length > 0) {
+		return [buildManifestDocument(context, parsed.start, {content: 'faulty', value: parsed.value, faults: [...locateHeaderErrors(createFieldLocator(ensureTrailingNewline(rawDocument.text)), context, errors, []), ...valueWarnings.map(({fault: error}) => error)]})];
 	}
 
-	if (isMapping(read.value) && isList(read.value)) {
-		const items = itemsOf(read.value, reading, values);
-		return items.length === 0 ? [whole(reading, read.start, {content: 'empty', value: null, faults: []})] : items;
+	if (isMapping(parsed.value) && isResourceList(parsed.value)) {
+		const items = buildListItemDocuments(parsed.value, context, valueWarnings);
+		return items.length === 0 ? [buildManifestDocument(context, parsed.start, {content: 'empty', value: null, faults: []})] : items;
 	}
 
-	return [whole(reading, read.start, {content: 'object', value: read.value, faults: values.map(({fault}) => fault)})];
+	return [buildManifestDocument(context, parsed.start, {content: 'object', value: parsed.value, faults: valueWarnings.map(({fault: error}) => error)})];
 }
 
 /**
@@ -120,8 +120,8 @@ function documentsOf(chunk: Chunk): readonly ManifestDocument[] {
  */
 export function splitManifest(manifest: string): readonly ManifestDocument[] {
 	const documents: ManifestDocument[] = [];
-	for (const chunk of chunks(manifest)) {
-		documents.push(...documentsOf(chunk));
+	for (const rawDocument of splitRawDocuments(manifest)) {
+		documents.push(...buildManifestDocuments(rawDocument));
 	}
 
 	return documents;

@@ -1,5 +1,5 @@
 /** A kind that stored manifests use but the API server no longer serves. */
-export type GoneApi = {
+export type RemovedApi = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	/** The revisions that use it, newest first. */
@@ -14,7 +14,7 @@ export type GoneApi = {
 
 /** The result of checking the kinds in all readable revisions against API discovery. */
 export type StoredApis = {
-	readonly gone: readonly GoneApi[];
+	readonly gone: readonly RemovedApi[];
 	/** Stored apiVersions whose group failed discovery, so it is unknown whether they were removed. */
-	readonly unanswered: readonly string[];
+	readonly unavailableGroups: readonly string[];
 };

@@ -1,17 +1,17 @@
-import {groupOf} from './address.ts';
+import {getApiGroup} from './address.ts';
 
 export type KindVersion = {readonly apiVersion: string; readonly kind: string};
 
 /** `to` is null if the kinds were removed without a replacement. */
-type Entry = readonly [from: string, kinds: readonly string[], to: string | null];
+type ApiRemoval = readonly [from: string, kinds: readonly string[], to: string | null];
 
-const rbac = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'];
+const rbacKinds = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'];
 
 /**
  * Removed API versions, from the Kubernetes deprecation guide up to 1.32.
  * Each entry lists only the next version. Lookups follow the chain until they reach a version that the cluster serves.
  */
-const table: readonly Entry[] = [
+const apiRemovals: readonly ApiRemoval[] = [
 	['extensions/v1beta1', ['Deployment', 'DaemonSet', 'ReplicaSet'], 'apps/v1'],
 	['extensions/v1beta1', ['NetworkPolicy'], 'networking.k8s.io/v1'],
 	['extensions/v1beta1', ['PodSecurityPolicy'], 'policy/v1beta1'],
@@ -35,8 +35,8 @@ const table: readonly Entry[] = [
 	['node.k8s.io/v1beta1', ['RuntimeClass'], 'node.k8s.io/v1'],
 	['policy/v1beta1', ['PodDisruptionBudget'], 'policy/v1'],
 	['policy/v1beta1', ['PodSecurityPolicy'], null],
-	['rbac.authorization.k8s.io/v1alpha1', rbac, 'rbac.authorization.k8s.io/v1'],
-	['rbac.authorization.k8s.io/v1beta1', rbac, 'rbac.authorization.k8s.io/v1'],
+	['rbac.authorization.k8s.io/v1alpha1', rbacKinds, 'rbac.authorization.k8s.io/v1'],
+	['rbac.authorization.k8s.io/v1beta1', rbacKinds, 'rbac.authorization.k8s.io/v1'],
 	['scheduling.k8s.io/v1beta1', ['PriorityClass'], 'scheduling.k8s.io/v1'],
 	['storage.k8s.io/v1beta1', ['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment', 'CSIStorageCapacity'], 'storage.k8s.io/v1'],
 	['flowcontrol.apiserver.k8s.io/v1beta1', ['FlowSchema', 'PriorityLevelConfiguration'], 'flowcontrol.apiserver.k8s.io/v1beta3'],
@@ -44,32 +44,32 @@ const table: readonly Entry[] = [
 	['flowcontrol.apiserver.k8s.io/v1beta3', ['FlowSchema', 'PriorityLevelConfiguration'], 'flowcontrol.apiserver.k8s.io/v1'],
 ];
 
-const keyOf = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
+const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
 
-const next = new Map(table.flatMap(([from, kinds, to]) => kinds.map(kind => [keyOf({apiVersion: from, kind}), to] as const)));
+const replacementVersions = new Map(apiRemovals.flatMap(([from, kinds, to]) => kinds.map(kind => [formatKindVersionKey({apiVersion: from, kind}), to] as const)));
 
-export const wasTakenAway = (kind: KindVersion): boolean => next.has(keyOf(kind));
+export const isRemovedBuiltInApi = (kind: KindVersion): boolean => replacementVersions.has(formatKindVersionKey(kind));
 
 /** Orders `v1`, `v2beta1`, `v1beta2`, `v1alpha1`, as the API server prioritizes CRD versions. */
-const rank = (apiVersion: string): readonly number[] => {
+const getVersionPriority = (apiVersion: string): readonly number[] => {
 	const found = /(?:^|\/)v(?<major>\d+)(?:(?<stage>alpha|beta)(?<minor>\d+))?$/v.exec(apiVersion)?.groups;
 	return found === undefined ? [-1, 0, 0] : [found['stage'] === undefined ? 2 : (found['stage'] === 'beta' ? 1 : 0), Number(found['major']), Number(found['minor'] ?? 0)];
 };
 
-const later = (a: string, b: string): number => {
-	const [one, other] = [rank(a), rank(b)];
-	return other.map((value, index) => value - one[index]!).find(difference => difference !== 0) ?? 0;
+const compareVersionPriority = (a: string, b: string): number => {
+	const [left, right] = [getVersionPriority(a), getVersionPriority(b)];
+	return right.map((value, index) => value - left[index]!).find(difference => difference !== 0) ?? 0;
 };
 
 /**
  * Finds a served replacement for a removed API version: first from the deprecation table, then the highest version of
  * the kind in the same group, which covers CRDs. Returns null if there is none.
  */
-export const successorOf = (kind: KindVersion, served: readonly KindVersion[]): KindVersion | null => {
-	const isServed = (candidate: KindVersion): boolean => served.some(entry => keyOf(entry) === keyOf(candidate));
-	let apiVersion = next.get(keyOf(kind)) ?? null;
+export const findReplacementApi = (kind: KindVersion, served: readonly KindVersion[]): KindVersion | null => {
+	const isServed = (candidate: KindVersion): boolean => served.some(entry => formatKindVersionKey(entry) === formatKindVersionKey(candidate));
+	let apiVersion = replacementVersions.get(formatKindVersionKey(kind)) ?? null;
 	while (apiVersion !== null && !isServed({apiVersion, kind: kind.kind})) {
-		apiVersion = next.get(keyOf({apiVersion, kind: kind.kind})) ?? null;
+		apiVersion = replacementVersions.get(formatKindVersionKey({apiVersion, kind: kind.kind})) ?? null;
 	}
 
 	if (apiVersion !== null) {
@@ -77,8 +77,8 @@ export const successorOf = (kind: KindVersion, served: readonly KindVersion[]): 
 	}
 
 	const [best] = served
-		.filter(entry => entry.kind === kind.kind && groupOf(entry.apiVersion) === groupOf(kind.apiVersion))
+		.filter(entry => entry.kind === kind.kind && getApiGroup(entry.apiVersion) === getApiGroup(kind.apiVersion))
 		.map(entry => entry.apiVersion)
-		.toSorted(later);
+		.toSorted(compareVersionPriority);
 	return best === undefined ? null : {apiVersion: best, kind: kind.kind};
 };

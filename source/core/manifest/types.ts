@@ -4,7 +4,7 @@ import type {JsonValue} from '../record/types.ts';
  * Helm can still build a manifest with `rounded-number` or `ambiguous-key`, which only affect value comparisons. Every
  * other error makes it reject the whole manifest.
  */
-export type ManifestFaultCode =
+export type ManifestErrorCode =
 	| 'not-yaml'
 	| 'not-an-object' // A top-level scalar or sequence, such as progress output before the first separator
 	| 'no-kind'
@@ -19,8 +19,8 @@ export type ManifestFaultCode =
 	| 'rounded-number' // An integer that Helm keeps exactly but JavaScript rounds
 	| 'ambiguous-key'; // Two keys that convert to the same string, such as 1 and "1"
 
-export type ManifestFault = {
-	readonly code: ManifestFaultCode;
+export type ManifestError = {
+	readonly code: ManifestErrorCode;
 	readonly message: string;
 	/** One-based line in the whole manifest. */
 	readonly line: number;
@@ -63,5 +63,5 @@ export type ManifestDocument = {
 	 * never the item's own.
 	 */
 	readonly listed: {readonly kind: string; readonly index: number; readonly annotations: Readonly<Record<string, string>>} | null;
-	readonly faults: readonly ManifestFault[];
+	readonly faults: readonly ManifestError[];
 };

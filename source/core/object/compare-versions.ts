@@ -4,11 +4,11 @@
  * They are decimal integers that can exceed a JavaScript number. Kubernetes 1.35 made ordering them official, and older
  * servers number them the same way.
  */
-export const compareVersions = (one: string | null, other: string | null): number | null => {
-	if (one === null || other === null || !/^\d+$/v.test(one) || !/^\d+$/v.test(other)) {
+export const compareResourceVersions = (left: string | null, right: string | null): number | null => {
+	if (left === null || right === null || !/^\d+$/v.test(left) || !/^\d+$/v.test(right)) {
 		return null;
 	}
 
-	const difference = BigInt(one) - BigInt(other);
+	const difference = BigInt(left) - BigInt(right);
 	return difference < 0n ? -1 : (difference > 0n ? 1 : 0);
 };

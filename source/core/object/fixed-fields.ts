@@ -2,10 +2,10 @@
  * `plain` fields can be compared directly. The server adds defaults to `deep` fields, so only a confirmed difference
  * counts.
  */
-export type FixedFields = {readonly plain: readonly string[]; readonly deep: readonly string[]};
+export type ImmutableFields = {readonly plain: readonly string[]; readonly deep: readonly string[]};
 
 // Taken from kube-apiserver 1.37 validation. The common cases were verified against a running server.
-const fixed: Readonly<Record<string, FixedFields>> = {
+const immutableFieldsByKind: Readonly<Record<string, ImmutableFields>> = {
 	Deployment: {plain: ['spec.selector'], deep: []},
 	DaemonSet: {plain: ['spec.selector'], deep: []},
 	ReplicaSet: {plain: ['spec.selector'], deep: []},
@@ -26,4 +26,4 @@ const fixed: Readonly<Record<string, FixedFields>> = {
 };
 
 /** Returns no fields for custom resources. */
-export const fixedFieldsOf = (kind: string): FixedFields => Object.hasOwn(fixed, kind) ? fixed[kind]! : {plain: [], deep: []};
+export const getImmutableFields = (kind: string): ImmutableFields => Object.hasOwn(immutableFieldsByKind, kind) ? immutableFieldsByKind[kind]! : {plain: [], deep: []};

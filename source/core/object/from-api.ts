@@ -1,37 +1,37 @@
-import {filledTextAt, isApiObject, objectAt, textAt, textsAt} from './api-value.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField, getStringMapField} from './api-value.ts';
 import type {StoredObject} from './stored-object.ts';
-import {writersOf} from './writers.ts';
+import {parseFieldManagerEntries} from './writers.ts';
 
 /**
  * Reads the metadata of a Secret, a ConfigMap or their `PartialObjectMetadata`. Returns null if it has no name.
  * `kindHint` is the fallback for list items and metadata-only objects, which do not state their kind. `origin` is the
  * file and position for objects read from a file.
  */
-export const storedObjectFromApi = (value: unknown, kindHint: 'Secret' | 'ConfigMap', origin: string | null = null): StoredObject | null => {
+export const parseStoredObject = (value: unknown, kindHint: 'Secret' | 'ConfigMap', origin: string | null = null): StoredObject | null => {
 	if (!isApiObject(value)) {
 		return null;
 	}
 
-	const metadata = objectAt(value, 'metadata');
-	const name = textAt(metadata, 'name');
+	const metadata = getObjectField(value, 'metadata');
+	const name = getStringField(metadata, 'name');
 	if (name === null) {
 		return null;
 	}
 
-	const ownKind = textAt(value, 'kind');
-	const kind = ownKind === 'Secret' || ownKind === 'ConfigMap' ? ownKind : kindHint;
+	const declaredKind = getStringField(value, 'kind');
+	const kind = declaredKind === 'Secret' || declaredKind === 'ConfigMap' ? declaredKind : kindHint;
 	return {
 		driver: kind === 'Secret' ? 'secret' : 'configmap',
 		kind,
-		namespace: filledTextAt(metadata, 'namespace'),
+		namespace: getNonEmptyStringField(metadata, 'namespace'),
 		name,
-		uid: filledTextAt(metadata, 'uid'),
-		resourceVersion: filledTextAt(metadata, 'resourceVersion'),
-		type: kind === 'Secret' ? filledTextAt(value, 'type') : null,
-		labels: textsAt(metadata, 'labels'),
-		annotations: textsAt(metadata, 'annotations'),
-		createdAt: textAt(metadata, 'creationTimestamp'),
-		writers: writersOf(metadata),
+		uid: getNonEmptyStringField(metadata, 'uid'),
+		resourceVersion: getNonEmptyStringField(metadata, 'resourceVersion'),
+		type: kind === 'Secret' ? getNonEmptyStringField(value, 'type') : null,
+		labels: getStringMapField(metadata, 'labels'),
+		annotations: getStringMapField(metadata, 'annotations'),
+		createdAt: getStringField(metadata, 'creationTimestamp'),
+		writers: parseFieldManagerEntries(metadata),
 		origin,
 	};
 };

@@ -1,7 +1,7 @@
-import {isApiObject, textAt, type ApiObject} from './api-value.ts';
+import {isApiObject, getStringField, type ApiObject} from './api-value.ts';
 
 /** An object found in a file, with its source text, its location and the kind implied by its List. */
-export type Candidate = {
+export type ExtractedObject = {
 	readonly value: ApiObject;
 	readonly raw: () => string;
 	readonly origin: string;
@@ -10,20 +10,20 @@ export type Candidate = {
 	readonly versionHint: string | null;
 };
 
-type Source = Omit<Candidate, 'value'>;
+type ExtractedObjectSource = Omit<ExtractedObject, 'value'>;
 
 /** Lists nested deeper than this are ignored. */
-const deepestList = 4;
+const maxListDepth = 4;
 
-const watchEvents = new Set<string | null>(['ADDED', 'MODIFIED', 'DELETED']);
+const watchEventTypes = new Set<string | null>(['ADDED', 'MODIFIED', 'DELETED']);
 
-const itemKind = (listKind: string | null): string | null => {
+const getListItemKind = (listKind: string | null): string | null => {
 	const kind = listKind?.replace(/List$/v, '') ?? '';
 	return kind === '' ? null : kind;
 };
 
 /** Falls back to the text of the whole document if the item is too deeply nested to serialize. */
-const jsonOf = (value: unknown, document: () => string): string => {
+const serializeListItem = (value: unknown, document: () => string): string => {
 	try {
 		return JSON.stringify(value);
 	} catch {
@@ -31,32 +31,32 @@ const jsonOf = (value: unknown, document: () => string): string => {
 	}
 };
 
-const itemsOf = (items: readonly unknown[], source: Source, depth: number): readonly Candidate[] => depth >= deepestList
+const extractListItems = (items: readonly unknown[], source: ExtractedObjectSource, depth: number): readonly ExtractedObject[] => depth >= maxListDepth
 	? []
-	: items.flatMap((item, index) => objectsOf(item, {...source, raw: () => jsonOf(item, source.raw), origin: `${source.origin}[${index}]`}, depth + 1));
+	: items.flatMap((item, index) => extractApiObjects(item, {...source, raw: () => serializeListItem(item, source.raw), origin: `${source.origin}[${index}]`}, depth + 1));
 
 /** Unwraps Lists (with or without a kind), arrays and watch events into individual objects. */
-export const objectsOf = (value: unknown, source: Source, depth = 0): readonly Candidate[] => {
+export const extractApiObjects = (value: unknown, source: ExtractedObjectSource, depth = 0): readonly ExtractedObject[] => {
 	if (Array.isArray(value)) {
-		return itemsOf(value, source, depth);
+		return extractListItems(value, source, depth);
 	}
 
 	if (!isApiObject(value)) {
 		return [];
 	}
 
-	const kind = textAt(value, 'kind');
+	const kind = getStringField(value, 'kind');
 	const {items, object} = value;
 	if (Array.isArray(items) && (kind === null || kind.endsWith('List'))) {
-		const hint = itemKind(kind);
-		return itemsOf(items, {
+		const hint = getListItemKind(kind);
+		return extractListItems(items, {
 			...source,
 			origin: `${source.origin}/items`,
 			kindHint: hint,
-			versionHint: hint === null ? null : textAt(value, 'apiVersion'),
+			versionHint: hint === null ? null : getStringField(value, 'apiVersion'),
 		}, depth);
 	}
 
-	const isEvent = kind === null && watchEvents.has(textAt(value, 'type')) && isApiObject(object);
-	return [isEvent ? {...source, value: object, raw: () => jsonOf(object, source.raw)} : {...source, value}];
+	const isEvent = kind === null && watchEventTypes.has(getStringField(value, 'type')) && isApiObject(object);
+	return [isEvent ? {...source, value: object, raw: () => serializeListItem(object, source.raw)} : {...source, value}];
 };

@@ -1,5 +1,5 @@
 import {Buffer} from 'node:buffer';
-import {objectAt, textAt, type ApiObject} from './api-value.ts';
+import {getObjectField, getStringField, type ApiObject} from './api-value.ts';
 
 /** The only key in `data` that Helm reads. */
 const payloadKey = 'release';
@@ -9,7 +9,7 @@ const payloadKey = 'release';
  * As on the API server, a Secret's `stringData` overrides `data` and is base64-encoded. Helm does not read a
  * ConfigMap's `binaryData`.
  */
-export const payloadOf = (value: ApiObject, kind: 'Secret' | 'ConfigMap'): string | null => {
-	const plain = kind === 'Secret' ? textAt(objectAt(value, 'stringData'), payloadKey) : null;
-	return plain === null ? textAt(objectAt(value, 'data'), payloadKey) : Buffer.from(plain).toString('base64');
+export const getRecordPayload = (value: ApiObject, kind: 'Secret' | 'ConfigMap'): string | null => {
+	const stringDataPayload = kind === 'Secret' ? getStringField(getObjectField(value, 'stringData'), payloadKey) : null;
+	return stringDataPayload === null ? getStringField(getObjectField(value, 'data'), payloadKey) : Buffer.from(stringDataPayload).toString('base64');
 };

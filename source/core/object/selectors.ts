@@ -1,6 +1,6 @@
-import {isApiObject, objectAt, textAt, textsAt, type ApiObject} from './api-value.ts';
+import {isApiObject, getObjectField, getStringField, getStringMapField, type ApiObject} from './api-value.ts';
 
-type Selects = (object: ApiObject) => boolean;
+type ObjectPredicate = (object: ApiObject) => boolean;
 
 /** One entry of `matchExpressions`. Every other form of label selector reduces to these. */
 type LabelRequirement = {readonly key: string; readonly operator: string | null; readonly values: readonly string[]};
@@ -11,51 +11,51 @@ export const matchesRequirement = ({key, operator, values}: LabelRequirement, la
 	return operator === (exists ? 'Exists' : 'DoesNotExist') || operator === (isListed ? 'In' : 'NotIn');
 };
 
-const selectBy = (key: string, operator: string, values: readonly string[] = []): Selects =>
-	object => matchesRequirement({key, operator, values}, textsAt(objectAt(object, 'metadata'), 'labels'));
+const createLabelPredicate = (key: string, operator: string, values: readonly string[] = []): ObjectPredicate =>
+	object => matchesRequirement({key, operator, values}, getStringMapField(getObjectField(object, 'metadata'), 'labels'));
 
-const choiceTerm = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/v;
-const equalTerm = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/v;
-const existsTerm = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/v;
+const setTermPattern = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/v;
+const equalityTermPattern = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/v;
+const existsTermPattern = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/v;
 
-const labelTerm = (term: string): Selects | null => {
-	const choice = choiceTerm.exec(term)?.groups;
-	if (choice !== undefined) {
-		return selectBy(choice['key']!, choice['operator'] === 'in' ? 'In' : 'NotIn', choice['values']!.split(',').map(value => value.trim()));
+const parseLabelTerm = (term: string): ObjectPredicate | null => {
+	const setMatch = setTermPattern.exec(term)?.groups;
+	if (setMatch !== undefined) {
+		return createLabelPredicate(setMatch['key']!, setMatch['operator'] === 'in' ? 'In' : 'NotIn', setMatch['values']!.split(',').map(value => value.trim()));
 	}
 
-	const equal = equalTerm.exec(term)?.groups;
-	if (equal !== undefined) {
-		return selectBy(equal['key']!, equal['operator'] === '!=' ? 'NotIn' : 'In', [equal['value']!]);
+	const equalityMatch = equalityTermPattern.exec(term)?.groups;
+	if (equalityMatch !== undefined) {
+		return createLabelPredicate(equalityMatch['key']!, equalityMatch['operator'] === '!=' ? 'NotIn' : 'In', [equalityMatch['value']!]);
 	}
 
-	const exists = existsTerm.exec(term)?.groups;
-	return exists === undefined ? null : selectBy(exists['key']!, exists['not'] === '!' ? 'DoesNotExist' : 'Exists');
+	const exists = existsTermPattern.exec(term)?.groups;
+	return exists === undefined ? null : createLabelPredicate(exists['key']!, exists['not'] === '!' ? 'DoesNotExist' : 'Exists');
 };
 
 /** Treats a missing field as an empty string, as the API server does. */
-const fieldAt = (object: ApiObject, keys: readonly string[]): string => {
+const getSelectorFieldValue = (object: ApiObject, keys: readonly string[]): string => {
 	const [key = '', ...rest] = keys;
 	if (rest.length === 0) {
-		return textAt(object, key) ?? '';
+		return getStringField(object, key) ?? '';
 	}
 
 	const inner = Object.hasOwn(object, key) ? object[key] : null;
-	return isApiObject(inner) ? fieldAt(inner, rest) : '';
+	return isApiObject(inner) ? getSelectorFieldValue(inner, rest) : '';
 };
 
-const fieldTerm = (term: string): Selects | null => {
-	const equal = /^(?<path>[^!=]+)(?<operator>={1,2}|!=)(?<value>[^=]*)$/v.exec(term)?.groups;
-	return equal === undefined ? null : object => (fieldAt(object, equal['path']!.split('.')) === equal['value']) === (equal['operator'] !== '!=');
+const parseFieldTerm = (term: string): ObjectPredicate | null => {
+	const equalityMatch = /^(?<path>[^!=]+)(?<operator>={1,2}|!=)(?<value>[^=]*)$/v.exec(term)?.groups;
+	return equalityMatch === undefined ? null : object => (getSelectorFieldValue(object, equalityMatch['path']!.split('.')) === equalityMatch['value']) === (equalityMatch['operator'] !== '!=');
 };
 
 /** Splits at commas outside parentheses. */
-const termsOf = (selector: string): readonly string[] => {
+const splitSelectorTerms = (selector: string): readonly string[] => {
 	const terms: string[] = [''];
-	let isInside = false;
+	let isInParentheses = false;
 	for (const character of selector) {
-		isInside = character === '(' || (isInside && character !== ')');
-		if (character === ',' && !isInside) {
+		isInParentheses = character === '(' || (isInParentheses && character !== ')');
+		if (character === ',' && !isInParentheses) {
 			terms.push('');
 		} else {
 			terms[terms.length - 1] += character;
@@ -65,8 +65,8 @@ const termsOf = (selector: string): readonly string[] => {
 	return terms;
 };
 
-const all = (selector: string | null, read: (term: string) => Selects | null): Selects | null => {
-	const terms = termsOf(selector ?? '').map(term => term.trim()).filter(term => term !== '').map(term => read(term));
+const parseSelector = (selector: string | null, parseTerm: (term: string) => ObjectPredicate | null): ObjectPredicate | null => {
+	const terms = splitSelectorTerms(selector ?? '').map(term => term.trim()).filter(term => term !== '').map(term => parseTerm(term));
 	return terms.includes(null) ? null : object => terms.every(term => term!(object));
 };
 
@@ -75,10 +75,10 @@ const all = (selector: string | null, read: (term: string) => Selects | null): S
  * and `notin` match objects without the label, and an empty selector matches everything. Returns null if the selector
  * is invalid.
  */
-export const labelSelector = (selector: string | null): Selects | null => all(selector, labelTerm);
+export const parseLabelSelector = (selector: string | null): ObjectPredicate | null => parseSelector(selector, parseLabelTerm);
 
 /**
  * Parses a selector such as `metadata.name=api,type!=Normal`, or returns null if it is invalid. Unlike the API server,
  * it accepts any field path.
  */
-export const fieldSelector = (selector: string | null): Selects | null => all(selector, fieldTerm);
+export const parseFieldSelector = (selector: string | null): ObjectPredicate | null => parseSelector(selector, parseFieldTerm);

@@ -2,12 +2,12 @@
 export type DocumentText = {readonly text: string; readonly line: number};
 
 /** Valid YAML cannot contain an unindented `---` or `...` inside a document, so splitting there is safe. */
-const marker = /^(?:---(?=[\t\n\r ]|$)|\.\.\.[\t ]*(?=\r?\n|$))/gmv;
+const documentSeparatorPattern = /^(?:---(?=[\t\n\r ]|$)|\.\.\.[\t ]*(?=\r?\n|$))/gmv;
 
 /** Matches a line that is neither blank nor a comment. */
-const content = /^[\t ]*[^\s#]/mv;
+const contentLinePattern = /^[\t ]*[^\s#]/mv;
 
-export const countLines = (text: string): number => {
+export const countLineBreaks = (text: string): number => {
 	let count = 0;
 	for (let index = text.indexOf('\n'); index !== -1; index = text.indexOf('\n', index + 1)) {
 		count++;
@@ -24,20 +24,20 @@ export const splitDocuments = (text: string): readonly DocumentText[] => {
 	const documents: DocumentText[] = [];
 	let start = 0;
 	let line = 1;
-	const keep = (end: number): void => {
+	const addDocument = (end: number): void => {
 		const part = text.slice(start, end);
-		if (content.test(part)) {
+		if (contentLinePattern.test(part)) {
 			documents.push({text: part, line});
 		}
 
-		line += countLines(part);
+		line += countLineBreaks(part);
 	};
 
-	for (const {index} of text.matchAll(marker)) {
-		keep(index);
+	for (const {index} of text.matchAll(documentSeparatorPattern)) {
+		addDocument(index);
 		start = index + 3;
 	}
 
-	keep(text.length);
+	addDocument(text.length);
 	return documents;
 };

@@ -1,7 +1,7 @@
-export type Driver = 'secret' | 'configmap' | 'sql';
+export type StorageDriver = 'secret' | 'configmap' | 'sql';
 
 /** One entry of `metadata.managedFields`, without its field set. */
-export type Writer = {
+export type FieldManagerEntry = {
 	readonly manager: string;
 	readonly operation: string;
 	readonly subresource: string | null;
@@ -13,7 +13,7 @@ export type Writer = {
  * The metadata of the Secret or ConfigMap that stores a release record. Its labels may disagree with the record body.
  */
 export type StoredObject = {
-	readonly driver: Driver;
+	readonly driver: StorageDriver;
 	readonly kind: 'Secret' | 'ConfigMap';
 	readonly namespace: string | null;
 	readonly name: string;
@@ -28,7 +28,7 @@ export type StoredObject = {
 	readonly annotations: Readonly<Record<string, string>>;
 	/** The `creationTimestamp`: RFC 3339 with one-second resolution, from the server's clock. */
 	readonly createdAt: string | null;
-	readonly writers: readonly Writer[];
+	readonly writers: readonly FieldManagerEntry[];
 	/** The file, document and list item it was read from. Null if it came from the API server. */
 	readonly origin: string | null;
 };
@@ -45,6 +45,6 @@ export type StoredRecord = {
 };
 
 /** Identifies one version of one object, for caching its decoded record. */
-export const stateKey = (object: StoredObject): string => object.uid === null
+export const getRecordCacheKey = (object: StoredObject): string => object.uid === null
 	? `${object.origin ?? ''}#${object.kind}/${object.namespace ?? ''}/${object.name}`
 	: `${object.uid}@${object.resourceVersion ?? ''}`;

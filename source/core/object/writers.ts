@@ -1,14 +1,14 @@
-import {filledTextAt, isApiObject, textAt, type ApiObject} from './api-value.ts';
-import type {Writer} from './stored-object.ts';
+import {getNonEmptyStringField, isApiObject, getStringField, type ApiObject} from './api-value.ts';
+import type {FieldManagerEntry} from './stored-object.ts';
 
-export const writersOf = (metadata: ApiObject): readonly Writer[] => {
+export const parseFieldManagerEntries = (metadata: ApiObject): readonly FieldManagerEntry[] => {
 	const entries = metadata['managedFields'];
 	return Array.isArray(entries)
 		? entries.filter(isApiObject).map(entry => ({
-			manager: textAt(entry, 'manager') ?? '',
-			operation: textAt(entry, 'operation') ?? '',
-			subresource: filledTextAt(entry, 'subresource'),
-			time: textAt(entry, 'time'),
+			manager: getStringField(entry, 'manager') ?? '',
+			operation: getStringField(entry, 'operation') ?? '',
+			subresource: getNonEmptyStringField(entry, 'subresource'),
+			time: getStringField(entry, 'time'),
 		}))
 		: [];
 };

@@ -1,38 +1,38 @@
-import {filledTextAt, isApiObject, objectAt, textsAt, type ApiObject} from '../object/api-value.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringMapField, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {Tool} from './tool-marks.ts';
+import type {DeploymentTool} from './tool-marks.ts';
 
 /** A custom resource kind that tells a controller to manage a Helm release. */
-type MakerKind = {readonly tool: Tool; readonly group: string; readonly kind: string};
+type ReleaseControllerKind = {readonly tool: DeploymentTool; readonly group: string; readonly kind: string};
 
 /** Covers Flux, the k3s and RKE2 Helm controller, and Crossplane's Helm provider. */
-export const makerKinds: readonly MakerKind[] = [
+export const releaseControllerKinds: readonly ReleaseControllerKind[] = [
 	{tool: 'flux', group: 'helm.toolkit.fluxcd.io', kind: 'HelmRelease'},
 	{tool: 'k3s', group: 'helm.cattle.io', kind: 'HelmChart'},
 	{tool: 'crossplane', group: 'helm.crossplane.io', kind: 'Release'},
 ];
 
-type Kept = {readonly name: string | null; readonly namespaces: readonly string[]};
+type ManagedRelease = {readonly name: string | null; readonly namespaces: readonly string[]};
 
-const present = (values: ReadonlyArray<string | null>): readonly string[] => values.filter(value => value !== null);
+const dropNulls = (values: ReadonlyArray<string | null>): readonly string[] => values.filter(value => value !== null);
 
 /** Returns the name of the managed release and the namespaces that may contain its records or resources. */
-const keptBy = (kind: string, object: ApiObject): Kept => {
-	const [metadata, spec] = [objectAt(object, 'metadata'), objectAt(object, 'spec')];
-	const [name, namespace] = [filledTextAt(metadata, 'name'), filledTextAt(metadata, 'namespace')];
-	const target = filledTextAt(spec, 'targetNamespace');
+const getManagedRelease = (kind: string, object: ApiObject): ManagedRelease => {
+	const [metadata, spec] = [getObjectField(object, 'metadata'), getObjectField(object, 'spec')];
+	const [name, namespace] = [getNonEmptyStringField(metadata, 'name'), getNonEmptyStringField(metadata, 'namespace')];
+	const target = getNonEmptyStringField(spec, 'targetNamespace');
 	switch (kind) {
 		case 'HelmRelease': {
 			// Flux defaults the release name to `TARGET_NAMESPACE-NAME` when `targetNamespace` is set.
-			return {name: filledTextAt(spec, 'releaseName') ?? (target === null || name === null ? name : `${target}-${name}`), namespaces: present([target, namespace, filledTextAt(spec, 'storageNamespace')])};
+			return {name: getNonEmptyStringField(spec, 'releaseName') ?? (target === null || name === null ? name : `${target}-${name}`), namespaces: dropNulls([target, namespace, getNonEmptyStringField(spec, 'storageNamespace')])};
 		}
 
 		case 'HelmChart': {
-			return {name, namespaces: present([target ?? namespace])};
+			return {name, namespaces: dropNulls([target ?? namespace])};
 		}
 
 		case 'Release': {
-			return {name: textsAt(metadata, 'annotations')['crossplane.io/external-name'] ?? name, namespaces: present([filledTextAt(objectAt(spec, 'forProvider'), 'namespace')])};
+			return {name: getStringMapField(metadata, 'annotations')['crossplane.io/external-name'] ?? name, namespaces: dropNulls([getNonEmptyStringField(getObjectField(spec, 'forProvider'), 'namespace')])};
 		}
 
 		default: {
@@ -41,7 +41,7 @@ const keptBy = (kind: string, object: ApiObject): Kept => {
 	}
 };
 
-export const keeps = (kind: string, object: JsonValue, release: {readonly name: string; readonly namespace: string}): boolean => {
-	const kept: Kept = isApiObject(object) ? keptBy(kind, object) : {name: null, namespaces: []};
-	return kept.name === release.name && kept.namespaces.includes(release.namespace);
+export const managesRelease = (kind: string, object: JsonValue, release: {readonly name: string; readonly namespace: string}): boolean => {
+	const managed: ManagedRelease = isApiObject(object) ? getManagedRelease(kind, object) : {name: null, namespaces: []};
+	return managed.name === release.name && managed.namespaces.includes(release.namespace);
 };

@@ -1,6 +1,6 @@
-import {groupOf, type ObjectName} from '../manifest/address.ts';
+import {getApiGroup, type ObjectName} from '../manifest/address.ts';
 
-type Kind = {readonly apiVersion: string; readonly kind: string; readonly namespaced?: boolean};
+type DiscoveredKind = {readonly apiVersion: string; readonly kind: string; readonly namespaced?: boolean};
 
 /**
  * Resolves an address such as `Deployment.apps/NAMESPACE/NAME` to a served API version. Returns null for an unknown
@@ -8,11 +8,11 @@ type Kind = {readonly apiVersion: string; readonly kind: string; readonly namesp
  * Helm messages omit the group, in which case the first kind with that name is used. A missing namespace defaults to
  * the release namespace.
  */
-export const namedObject = (address: string, kinds: readonly Kind[], namespace: string): ObjectName | null => {
+export const resolveResourceAddress = (address: string, kinds: readonly DiscoveredKind[], namespace: string): ObjectName | null => {
 	const [type = '', ...rest] = address.split('/');
 	const [kind = '', ...group] = type.split('.');
 	const name = rest.at(-1) ?? '';
-	const found = kinds.find(entry => entry.kind === kind && (group.length === 0 || groupOf(entry.apiVersion) === group.join('.')));
+	const found = kinds.find(entry => entry.kind === kind && (group.length === 0 || getApiGroup(entry.apiVersion) === group.join('.')));
 	return found === undefined || name === '' || rest.length > 2
 		? null
 		: {

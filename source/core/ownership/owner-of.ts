@@ -1,19 +1,19 @@
-import {marksOf} from '../drift/marks.ts';
-import type {ReleaseName} from '../drift/object-state.ts';
-import {objectsAt, textListAt} from '../health/read.ts';
-import {filledTextAt, isApiObject, objectAt, textAt, type ApiObject} from '../object/api-value.ts';
+import {readHelmOwnership} from '../drift/marks.ts';
+import type {ExpectedOwner} from '../drift/object-state.ts';
+import {getObjectList, getStringList} from '../health/read.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField, type ApiObject} from '../object/api-value.ts';
 import type {JsonValue} from '../record/types.ts';
-import {ownerNames} from './owner-words.ts';
-import {toolMarks} from './tool-marks.ts';
-import type {Leaving, ObjectOwner} from './types.ts';
+import {toolDisplayNames} from './owner-words.ts';
+import {findToolMarkers} from './tool-marks.ts';
+import type {PendingDeletion, ObjectOwner} from './types.ts';
 
-const metadataOf = (value: JsonValue): ApiObject => isApiObject(value) ? objectAt(value, 'metadata') : {};
+const getMetadata = (value: JsonValue): ApiObject => isApiObject(value) ? getObjectField(value, 'metadata') : {};
 
 /** Returns the controlling owner reference, or else the first one, as `KIND/NAME`. */
-const referenceOf = (metadata: ApiObject): string | null => {
-	const references = objectsAt(metadata, 'ownerReferences');
+const findOwnerReference = (metadata: ApiObject): string | null => {
+	const references = getObjectList(metadata, 'ownerReferences');
 	const reference = references.find(({controller}) => controller === true) ?? references[0];
-	return reference === undefined ? null : `${textAt(reference, 'kind') ?? 'object'}/${textAt(reference, 'name') ?? '?'}`;
+	return reference === undefined ? null : `${getStringField(reference, 'kind') ?? 'object'}/${getStringField(reference, 'name') ?? '?'}`;
 };
 
 /**
@@ -22,28 +22,28 @@ const referenceOf = (metadata: ApiObject): string | null => {
  * The managed-by label alone proves nothing, because many charts set it. Does not check whether another release's
  * manifest still contains the resource.
  */
-export const ownerOf = (live: JsonValue, mine: ReleaseName): ObjectOwner => {
-	const {release, namespace} = marksOf(live);
+export const determineResourceOwner = (live: JsonValue, currentRelease: ExpectedOwner): ObjectOwner => {
+	const {release, namespace} = readHelmOwnership(live);
 	if (release !== null) {
-		const where = namespace ?? mine.namespace;
-		return release === mine.release && where === mine.namespace
+		const ownerNamespace = namespace ?? currentRelease.namespace;
+		return release === currentRelease.release && ownerNamespace === currentRelease.namespace
 			? {kind: 'this-release'}
-			: {kind: 'other-release', namespace: where, name: release, lists: 'unknown'};
+			: {kind: 'other-release', namespace: ownerNamespace, name: release, lists: 'unknown'};
 	}
 
-	const metadata = metadataOf(live);
-	const reference = referenceOf(metadata);
+	const metadata = getMetadata(live);
+	const reference = findOwnerReference(metadata);
 	if (reference !== null) {
 		return {kind: 'controller', by: reference, reference: true};
 	}
 
-	const [mark] = isApiObject(live) ? toolMarks(live) : [];
-	return mark === undefined ? {kind: 'nobody'} : {kind: 'controller', by: ownerNames[mark.tool], reference: false};
+	const [marker] = isApiObject(live) ? findToolMarkers(live) : [];
+	return marker === undefined ? {kind: 'nobody'} : {kind: 'controller', by: toolDisplayNames[marker.tool], reference: false};
 };
 
 /** Returns null unless the resource is being deleted. */
-export const leavingOf = (live: JsonValue): Leaving | null => {
-	const metadata = metadataOf(live);
-	const since = filledTextAt(metadata, 'deletionTimestamp');
-	return since === null ? null : {since, finalizers: textListAt(metadata, 'finalizers')};
+export const getPendingDeletion = (live: JsonValue): PendingDeletion | null => {
+	const metadata = getMetadata(live);
+	const since = getNonEmptyStringField(metadata, 'deletionTimestamp');
+	return since === null ? null : {since, finalizers: getStringList(metadata, 'finalizers')};
 };

@@ -1,6 +1,6 @@
-import type {Owner} from './types.ts';
+import type {ExternalOwner} from './types.ts';
 
-export const ownerNames: Readonly<Record<Owner['tool'], string>> = {
+export const toolDisplayNames: Readonly<Record<ExternalOwner['tool'], string>> = {
 	flux: 'Flux',
 	argocd: 'Argo CD',
 	terraform: 'Terraform',
@@ -12,7 +12,7 @@ export const ownerNames: Readonly<Record<Owner['tool'], string>> = {
 };
 
 /** How to stop each tool from reverting a manual change. */
-export const pauses: Readonly<Record<Owner['tool'], string>> = {
+export const pauseInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
 	flux: 'suspend its HelmRelease (flux suspend helmrelease)',
 	argocd: 'disable automated sync on its Application',
 	terraform: 'make sure that no terraform apply is running or scheduled',
@@ -24,7 +24,7 @@ export const pauses: Readonly<Record<Owner['tool'], string>> = {
 };
 
 /** How to hand the release back to each tool without losing the manual change. */
-export const resumes: Readonly<Record<Owner['tool'], string>> = {
+export const resumeInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
 	flux: 'make the same change in the source so that Flux does not revert it, then resume the HelmRelease (flux resume helmrelease)',
 	argocd: 'make the same change in the source so that Argo CD does not revert it, then re-enable automated sync',
 	terraform: 'make the same change in the Terraform configuration before the next apply',

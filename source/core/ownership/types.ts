@@ -1,8 +1,8 @@
 import type {ObjectName} from '../manifest/address.ts';
-import type {Tool} from './tool-marks.ts';
+import type {DeploymentTool} from './tool-marks.ts';
 
 /** An external tool that manages the release. `mark` is the evidence for it, and `where` is where that was found. */
-export type Owner = {readonly tool: Tool; readonly mark: string; readonly where: string};
+export type ExternalOwner = {readonly tool: DeploymentTool; readonly mark: string; readonly where: string};
 
 /**
  * Whether the release named in a resource's annotations still has it in its latest manifest. `no-release` means that
@@ -25,7 +25,7 @@ export type ObjectOwner =
 	| {readonly kind: 'unknown'; readonly verb: string | null};
 
 /** The `deletionTimestamp` (RFC 3339) and remaining finalizers of a terminating resource. */
-export type Leaving = {readonly since: string; readonly finalizers: readonly string[]};
+export type PendingDeletion = {readonly since: string; readonly finalizers: readonly string[]};
 
 /** A resource from a stored manifest or a log, with the owner of its live counterpart. */
 export type OwnedObject = ObjectName & {
@@ -42,8 +42,8 @@ export type OwnedObject = ObjectName & {
 	 * not read. Verified on Helm 3.22.0 and 4.3.1.
 	 */
 	readonly keep: {readonly stored: boolean; readonly live: boolean | null};
-	readonly leaving: Leaving | null;
+	readonly deletion: PendingDeletion | null;
 };
 
 /** A live resource that has the ownership metadata of a release. */
-export type MarkedObject = ObjectName & {readonly address: string; readonly keep: boolean; readonly leaving: Leaving | null};
+export type ReleaseAnnotatedResource = ObjectName & {readonly address: string; readonly keep: boolean; readonly deletion: PendingDeletion | null};

@@ -5,7 +5,7 @@ import type {JsonValue} from '../record/types.ts';
 /**
  * Returns a copy without Helm's release annotations, to determine who would own the resource after they are removed.
  */
-export const withoutMarks = (live: JsonValue): JsonValue => {
+export const stripReleaseAnnotations = (live: JsonValue): JsonValue => {
 	const metadata = isMapping(live) ? live['metadata'] : undefined;
 	const annotations = isMapping(metadata) ? metadata['annotations'] : undefined;
 	if (!isMapping(live) || !isMapping(metadata) || !isMapping(annotations)) {

@@ -5,14 +5,14 @@ import type {Plan, RollbackPlan} from './types.ts';
 export type HelmPhase = 'verify' | 'backup' | 'run' | 'check' | 'watch' | 'done';
 
 /** A change to the release records made by another client. */
-export type Stranger = {
+export type ConcurrentWrite = {
 	/** Null if the record has no revision number. */
 	readonly revision: number | null;
 	readonly what: string;
 };
 
 /** A resource that should have been deleted but still exists after Helm exits. */
-export type LeftObject = {
+export type RemainingResource = {
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
 	readonly address: string;
 	/** The deletionTimestamp (RFC 3339), or null if deletion was never requested. */
@@ -45,14 +45,14 @@ export type HelmOutcome<P extends Plan = Plan> = {
 	/** The revision that the action created, or null if it has not created one. */
 	readonly revision: number | null;
 	/** Concurrent writes by other clients since the preview, in the order observed. */
-	readonly strangers: readonly Stranger[];
+	readonly strangers: readonly ConcurrentWrite[];
 	/** Progress, in seconds, of watching a previously locked release for late writes. Null if no watch is needed. */
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
 	/**
 	 * Resources that should have been deleted but still exist. Null if not checked, or if the action does not verify
 	 * deletions.
 	 */
-	readonly left: readonly LeftObject[] | null;
+	readonly left: readonly RemainingResource[] | null;
 	/** The resulting state, one sentence per item. */
 	readonly facts: readonly string[];
 };

@@ -2,11 +2,11 @@ import type {History} from '../ledger/types.ts';
 import type {PlanStep} from './types.ts';
 
 /** How long to watch a previously locked release for a late write by the original Helm client. */
-export const watchSeconds = 60;
+export const lateWriteWatchSeconds = 60;
 
-const reads = {command: null, patch: null, reverse: 'not needed: this step is read-only'};
+const readOnlyStepDefaults = {command: null, patch: null, reverse: 'not needed: this step is read-only'};
 
-export const backupStep = (title: string, effect = 'saves an exact copy of each release record to a file that only you can read'): PlanStep => ({
+export const createBackupStep = (title: string, effect = 'saves an exact copy of each release record to a file that only you can read'): PlanStep => ({
 	id: 'backup',
 	title,
 	command: null,
@@ -16,12 +16,12 @@ export const backupStep = (title: string, effect = 'saves an exact copy of each 
 	reverse: 'not needed: this step does not change the cluster',
 });
 
-export const backupOfAll = ({revisions, release}: History): PlanStep => backupStep(`back up ${revisions.length === 1 ? 'the release record' : `all ${revisions.length} release records`} of ${release.name}`);
+export const createHistoryBackupStep = ({revisions, release}: History): PlanStep => createBackupStep(`back up ${revisions.length === 1 ? 'the release record' : `all ${revisions.length} release records`} of ${release.name}`);
 
-export const checkStep = (title: string, precondition: string): PlanStep => ({
+export const createCheckStep = (title: string, precondition: string): PlanStep => ({
 	id: 'check',
 	title,
-	...reads,
+	...readOnlyStepDefaults,
 	effect: 'reads the release records again',
 	precondition,
 });
@@ -29,8 +29,8 @@ export const checkStep = (title: string, precondition: string): PlanStep => ({
 /** The final step of every action on a locked release. */
 export const watchStep: PlanStep = {
 	id: 'watch',
-	title: `watch the release records for ${watchSeconds} s`,
-	...reads,
+	title: `watch the release records for ${lateWriteWatchSeconds} s`,
+	...readOnlyStepDefaults,
 	effect: 'detects a late write by the Helm client that held the lock; can be skipped',
 	precondition: 'the check has completed',
 };

@@ -1,57 +1,57 @@
-import {printPath} from '../drift/path.ts';
-import {redactedSides, type RedactedObject} from '../drift/redacted.ts';
-import type {Blame} from '../drift/types.ts';
-import {tellSide, told, type ToldLine} from '../print/told.ts';
+import {formatFieldPath} from '../drift/path.ts';
+import {createDriftRedactors, type DriftRedactors} from '../drift/redacted.ts';
+import type {FieldOwner} from '../drift/types.ts';
+import {formatDiffSide, createStyledLine, type StyledLine} from '../print/told.ts';
 import type {Redactor} from '../redact/redactor.ts';
-import {tellManifestChange} from './tell-change.ts';
+import {formatManifestChange} from './tell-change.ts';
 import type {Plan, PlannedChange, PlannedField, PlannedObject, PlannedPatch} from './types.ts';
 
-type Redacting = Pick<Redactor, 'json' | 'fingerprint'>;
+type FieldRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 
 /** In the result, `live` gives the current value of a field and `stored` the desired value. */
-export const redactedPlan = (redactor: Redacting, {apiVersion, kind, live, wanted}: PlannedObject): RedactedObject => redactedSides(redactor, {
+export const redactPlannedResource = (redactor: FieldRedactor, {apiVersion, kind, live, wanted: desired}: PlannedObject): DriftRedactors => createDriftRedactors(redactor, {
 	apiVersion,
 	kind,
-	document: {value: wanted},
+	document: {value: desired},
 	live,
 });
 
-const holder = ({words, manager, time}: Blame): string => `${words ?? manager ?? 'an unknown manager'}${time === null ? '' : `, ${time}`}`;
+const formatFieldOwner = ({label, manager, time}: FieldOwner): string => `${label ?? manager ?? 'an unknown manager'}${time === null ? '' : `, ${time}`}`;
 
-const heads = {survives: 'not restored', fails: 'rejected', unknown: 'unknown'} as const;
+const fieldOutcomeLabels = {survives: 'not restored', fails: 'rejected', unknown: 'unknown'} as const;
 
-const headOf = ({outcome, live, wanted}: PlannedField): string => {
+const getFieldOutcomeLabel = ({outcome, live, wanted: desired}: PlannedField): string => {
 	if (outcome !== 'restored') {
-		return heads[outcome];
+		return fieldOutcomeLabels[outcome];
 	}
 
-	return wanted === null ? 'removed' : (live === null ? 'added' : 'changed');
+	return desired === null ? 'removed' : (live === null ? 'added' : 'changed');
 };
 
-function fieldLines(field: PlannedField, sides: RedactedObject): readonly ToldLine[] {
-	const {path, live, wanted, outcome, reason, owner, taken} = field;
-	const name = printPath(path);
-	const standing = live === null
+function formatPlannedField(field: PlannedField, redacted: DriftRedactors): readonly StyledLine[] {
+	const {path, live, wanted: desired, outcome, reason, owner, taken: isForced} = field;
+	const name = formatFieldPath(path);
+	const liveLines = live === null
 		? []
-		: tellSide({
+		: formatDiffSide({
 			name,
-			value: sides.live(path, live),
+			value: redacted.live(path, live),
 			mark: '-',
 			first: true,
 		});
 	return [
-		...standing,
-		...wanted === null
+		...liveLines,
+		...desired === null
 			? []
-			: tellSide({
+			: formatDiffSide({
 				name,
-				value: sides.stored(path, wanted),
+				value: redacted.stored(path, desired),
 				mark: '+',
 				first: live === null,
 			}),
-		...live === null && wanted === null ? [told(`    ${name}`, 'plain', true)] : [],
-		told(`      ${headOf(field)}${taken ? ' by force' : ''}${owner === null ? '' : `; owned by ${holder(owner)}`}`, outcome === 'restored' && !taken ? 'quiet' : 'attention'),
-		...outcome === 'restored' ? [] : [told(`      ${reason}`, 'quiet')],
+		...live === null && desired === null ? [createStyledLine(`    ${name}`, 'plain', true)] : [],
+		createStyledLine(`      ${getFieldOutcomeLabel(field)}${isForced ? ' by force' : ''}${owner === null ? '' : `; owned by ${formatFieldOwner(owner)}`}`, outcome === 'restored' && !isForced ? 'quiet' : 'attention'),
+		...outcome === 'restored' ? [] : [createStyledLine(`      ${reason}`, 'quiet')],
 	];
 }
 
@@ -59,44 +59,44 @@ function fieldLines(field: PlannedField, sides: RedactedObject): readonly ToldLi
  * Formats each field as its live value (`-`), desired value (`+`), outcome and field manager. The live resource's
  * secrets must already be registered with the redactor.
  */
-export function tellFields(object: PlannedObject, redactor: Redacting): readonly ToldLine[] {
+export function formatPlannedFields(object: PlannedObject, redactor: FieldRedactor): readonly StyledLine[] {
 	const {fields} = object;
-	const lines: ToldLine[] = [];
-	const sides = redactedPlan(redactor, object);
+	const lines: StyledLine[] = [];
+	const redacted = redactPlannedResource(redactor, object);
 	for (const field of fields) {
-		const both = fieldLines(field, sides);
-		lines.push(...both);
+		const formatted = formatPlannedField(field, redacted);
+		lines.push(...formatted);
 	}
 
 	return lines;
 }
 
 /** Returns the key of a manifest diff in a `FormattedPlan`. */
-export const changeKey = ({object}: Pick<PlannedPatch, 'object'>, {path}: Pick<PlannedChange, 'path'>): string => `${object} ${path}`;
+export const getManifestDiffKey = ({object}: Pick<PlannedPatch, 'object'>, {path}: Pick<PlannedChange, 'path'>): string => `${object} ${path}`;
 
 /**
  * A plan with formatted diffs, keyed by resource address or `getManifestDiffKey`. They are redacted in advance because
  * screens lack the context to do so.
  */
-export type ToldPlan = Plan & {readonly told: Readonly<Record<string, readonly ToldLine[]>>};
+export type FormattedPlan = Plan & {readonly formatted: Readonly<Record<string, readonly StyledLine[]>>};
 
-export function toldPlan(plan: Plan, redactor: Redacting & Pick<Redactor, 'yaml'>): ToldPlan {
-	const lines: Array<readonly [string, readonly ToldLine[]]> = [];
+export function formatPlanDiffs(plan: Plan, redactor: FieldRedactor & Pick<Redactor, 'yaml'>): FormattedPlan {
+	const lines: Array<readonly [string, readonly StyledLine[]]> = [];
 	for (const object of plan.objects) {
-		lines.push([object.address, tellFields(object, redactor)]);
+		lines.push([object.address, formatPlannedFields(object, redactor)]);
 	}
 
 	for (const {patch} of plan.steps) {
 		for (const change of patch?.changes ?? []) {
-			const changed = tellManifestChange(change, redactor);
-			lines.push(...patch === null || changed === null ? [] : [[changeKey(patch, change), changed] as const]);
+			const changed = formatManifestChange(change, redactor);
+			lines.push(...patch === null || changed === null ? [] : [[getManifestDiffKey(patch, change), changed] as const]);
 		}
 	}
 
-	return {...plan, told: Object.fromEntries(lines)};
+	return {...plan, formatted: Object.fromEntries(lines)};
 }
 
-const changes: ReadonlyArray<readonly [PlannedObject['change'], string]> = [
+const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], string]> = [
 	['delete', 'deleted'],
 	['create', 'created'],
 	['patch', 'changed'],
@@ -106,11 +106,11 @@ const changes: ReadonlyArray<readonly [PlannedObject['change'], string]> = [
 ];
 
 /** Returns one line of resource counts by type of change. */
-export const tellPlanned = (objects: readonly PlannedObject[]): string => {
-	const refused = objects.filter(({refusal}) => refusal !== null).length;
+export const summarizePlannedResources = (objects: readonly PlannedObject[]): string => {
+	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
 	const count = (change: PlannedObject['change']): number => objects.filter(object => object.refusal === null && object.change === change).length;
 	return [
-		...refused === 0 ? [] : [`${refused} rejected`],
-		...changes.map(([change, word]) => ({number: count(change), word})).filter(({number, word}) => number > 0 || word === 'deleted' || word === 'created' || word === 'changed').map(({number, word}) => `${number} ${word}`),
+		...rejectedCount === 0 ? [] : [`${rejectedCount} rejected`],
+		...resourceChangeLabels.map(([change, label]) => ({number: count(change), clientDeadOverride: label})).filter(({number, clientDeadOverride: label}) => number > 0 || label === 'deleted' || label === 'created' || label === 'changed').map(({number, clientDeadOverride: label}) => `${number} ${label}`),
 	].join(', ');
 };

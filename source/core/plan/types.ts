@@ -1,6 +1,6 @@
-import type {WriteMethod} from '../drift/next/types.ts';
+import type {HelmApplyMethod} from '../drift/next/types.ts';
 import type {FieldPath} from '../drift/path.ts';
-import type {Blame, OutcomeWord} from '../drift/types.ts';
+import type {FieldOwner, ApplyOutcomeStatus} from '../drift/types.ts';
 import type {ClusterIdentity} from '../helm/cluster-identity.ts';
 import type {ReleaseReference} from '../ledger/types.ts';
 import type {ObjectName} from '../manifest/address.ts';
@@ -8,7 +8,7 @@ import type {Policy} from '../policy/policy.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
-export type StopReason = {
+export type PlanBlocker = {
 	readonly code: string;
 	readonly message: string;
 	readonly object: string | null;
@@ -45,7 +45,7 @@ export type ObjectChange = PlannedChange & {readonly pointer: string};
  * The identity of a live resource at planning time. Every write requires the same UID. A deletion also requires this
  * resourceVersion; a patch requires the old field values and a freshly read resourceVersion.
  */
-export type HeldObject = ObjectName & {readonly uid: string; readonly resourceVersion: string};
+export type PinnedResource = ObjectName & {readonly uid: string; readonly resourceVersion: string};
 
 /** Identifies an entry in `managedFields`. */
 export type ManagerReference = {readonly manager: string; readonly operation: string};
@@ -58,9 +58,9 @@ export type ObjectPatch = {
 	readonly operation: 'patch' | 'delete';
 	/** Empty for a deletion. */
 	readonly changes: readonly ObjectChange[];
-	readonly target: HeldObject;
+	readonly target: PinnedResource;
 	/** The deletion propagation policy. Null for a patch. */
-	readonly propagation: Propagation | null;
+	readonly propagation: PropagationPolicy | null;
 	/**
 	 * Entries to remove from `managedFields`. Their fields keep their values but no longer cause server-side apply
 	 * conflicts.
@@ -70,7 +70,7 @@ export type ObjectPatch = {
 	readonly owned: readonly JsonValue[];
 };
 
-export type Propagation = 'Background' | 'Foreground' | 'Orphan';
+export type PropagationPolicy = 'Background' | 'Foreground' | 'Orphan';
 
 /** A direct write to a release record or a live resource. */
 export type PlannedPatch = RecordPatch | ObjectPatch;
@@ -99,10 +99,10 @@ export type PlannedField = {
 	 * `restored`: the field is updated. `survives`: it keeps a value that differs from the target. `fails`: the update
 	 * of the whole resource is rejected.
 	 */
-	readonly outcome: OutcomeWord;
+	readonly outcome: ApplyOutcomeStatus;
 	readonly reason: string;
 	/** The field manager of the live value. */
-	readonly owner: Blame | null;
+	readonly owner: FieldOwner | null;
 	/** True if `--force-conflicts` takes the field from another manager. */
 	readonly taken: boolean;
 };
@@ -111,7 +111,7 @@ export type PlannedField = {
  * Why a write is expected to fail: a server-side apply `conflict`, a rejection shown by a dry run or known rule
  * (`refused`), an unconfirmed rejection (`may-be-refused`) or a missing permission (`may-not-write`).
  */
-export type ObjectRefusal = {readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write'; readonly message: string};
+export type ResourceRejection = {readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write'; readonly message: string};
 
 export type PlannedObject = {
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
@@ -123,7 +123,7 @@ export type PlannedObject = {
 	/** Fields that differ from the desired state. Empty if the resource is created or deleted. */
 	readonly fields: readonly PlannedField[];
 	/** Why the write is expected to fail, or null if it should succeed. */
-	readonly refusal: ObjectRefusal | null;
+	readonly refusal: ResourceRejection | null;
 	/**
 	 * The owning release (`NAMESPACE/NAME`) according to the live annotations. Null if the resource is unowned or
 	 * missing.
@@ -156,7 +156,7 @@ export type Plan = {
 	/** A hexadecimal SHA-256 from `computePlanDigest`. */
 	readonly digest: string;
 	readonly verdict: 'go' | 'stop';
-	readonly reasons: readonly StopReason[];
+	readonly reasons: readonly PlanBlocker[];
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
 	/** Labels of the hooks that will run, such as `pre-rollback Job/name`. */
@@ -164,7 +164,7 @@ export type Plan = {
 	/** Records that Helm prunes before creating the new revision. Empty with `--history-max=0`. */
 	readonly prunes: readonly PrunedRecord[];
 	/** Server-side or client-side apply. Null if Helm applies nothing or the method is unknown. */
-	readonly method: WriteMethod | null;
+	readonly method: HelmApplyMethod | null;
 	readonly images: readonly PlannedImage[];
 	/** The resolved Helm settings and their sources. Null if the action does not run Helm. */
 	readonly policy: Policy | null;
@@ -176,12 +176,12 @@ export type Plan = {
 	/** The release records at planning time. If they change before execution, the command exits with code 7. */
 	readonly records: readonly PinnedRecord[];
 	/** Set if the session is read-only or offline and cannot execute the plan, regardless of the verdict. */
-	readonly unavailable: StopReason | null;
+	readonly unavailable: PlanBlocker | null;
 };
 
 export type RollbackPlan = Plan & {readonly action: 'rollback'; readonly to: number; readonly policy: Policy};
 
-export const isRollback = (plan: Plan): plan is RollbackPlan => plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
+export const isRollbackPlan = (plan: Plan): plan is RollbackPlan => plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
 
 /** A release record's identity and version at planning time. */
 export type PinnedRecord = {

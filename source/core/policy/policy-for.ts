@@ -1,7 +1,7 @@
 import {matchesGlob} from '../text/glob.ts';
-import {inOrder} from './inherit.ts';
-import {builtInOf, flagNames, mapPolicy, settingsOf, type Policy, type PolicyFlags, type PolicyName, type PolicyOperation, type PolicySource, type PolicyValues, type Setting} from './policy.ts';
-import type {PolicyEntry, PolicyTree, ReleasePolicies, Written} from './types.ts';
+import {resolveInheritanceOrder} from './inherit.ts';
+import {policyDefaultsByOperation, policyFlagNames, buildPolicy, settingsByOperation, type Policy, type PolicyFlags, type PolicySettingName, type PolicyOperation, type PolicySource, type PolicyValues, type PolicySetting} from './policy.ts';
+import type {PolicyEntry, PolicyTree, ReleasePolicies, ConfiguredValue} from './types.ts';
 
 export type PolicyRelease = {
 	/** Null for in-cluster connections, which match no context pattern. */
@@ -16,44 +16,44 @@ export type PolicyRelease = {
 };
 
 /** Returns the first `releases` entry that matches, or null. */
-const entryFor = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && matchesGlob(match.context, context)))
+const findPolicyEntry = ({context, namespace, name}: Omit<PolicyRelease, 'isOwned'>, {entries}: Pick<ReleasePolicies, 'entries'>): PolicyEntry | null => entries.find(({match}) => (match.context === null || (context !== null && matchesGlob(match.context, context)))
 	&& matchesGlob(match.namespace, namespace)
 	&& matchesGlob(match.name, name)) ?? null;
 
 /** One source of settings in the config file: the defaults, a named policy or a `releases` entry. */
-type Layer = {readonly kind: 'config' | 'policy' | 'entry'; readonly name: string | null; readonly tree: PolicyTree};
+type PolicyLayer = {readonly kind: 'config' | 'policy' | 'entry'; readonly name: string | null; readonly tree: PolicyTree};
 
 /** Returns the layers in increasing order of precedence. Without an entry, only the defaults apply. */
-export const layersOf = (entry: PolicyEntry | null, {defaults, named}: Pick<ReleasePolicies, 'defaults' | 'named'>): readonly Layer[] => [
+export const getPolicyLayers = (entry: PolicyEntry | null, {defaults, named}: Pick<ReleasePolicies, 'defaults' | 'named'>): readonly PolicyLayer[] => [
 	{kind: 'config', name: null, tree: defaults},
-	...inOrder(entry?.policies ?? [], named).map((name): Layer => ({kind: 'policy', name, tree: named.get(name)!.tree})),
+	...resolveInheritanceOrder(entry?.policies ?? [], named).map((name): PolicyLayer => ({kind: 'policy', name, tree: named.get(name)!.tree})),
 	...entry === null ? [] : [{kind: 'entry' as const, name: String(entry.number), tree: entry.tree}],
 ];
 
-const nowhere = {name: null, file: null, line: null, key: null};
+const emptySourceLocation = {name: null, file: null, line: null, key: null};
 
-const has = (operation: PolicyOperation, name: PolicyName): boolean => (settingsOf[operation] as readonly PolicyName[]).includes(name);
+const operationSupportsSetting = (operation: PolicyOperation, name: PolicySettingName): boolean => (settingsByOperation[operation] as readonly PolicySettingName[]).includes(name);
 
-type Found<T> = {readonly layer: Layer; readonly written: Written<T>};
+type LayerSetting<T> = {readonly layer: PolicyLayer; readonly written: ConfiguredValue<T>};
 
 /** Operation-specific settings override release-wide ones. Within each of the two, the last layer wins. */
-export const foundIn = <Name extends PolicyName>(layers: readonly Layer[], operation: PolicyOperation, name: Name): Found<PolicyValues[Name]> | null => {
-	if (!has(operation, name)) {
+export const findSettingInLayers = <Name extends PolicySettingName>(layers: readonly PolicyLayer[], operation: PolicyOperation, name: Name): LayerSetting<PolicyValues[Name]> | null => {
+	if (!operationSupportsSetting(operation, name)) {
 		return null;
 	}
 
-	const inSection = (section: keyof PolicyTree): Found<PolicyValues[Name]> | null => {
+	const findInSection = (section: keyof PolicyTree): LayerSetting<PolicyValues[Name]> | null => {
 		for (const layer of layers.toReversed()) {
-			const written = layer.tree[section][name];
-			if (written !== null) {
-				return {layer, written};
+			const configured = layer.tree[section][name];
+			if (configured !== null) {
+				return {layer, written: configured};
 			}
 		}
 
 		return null;
 	};
 
-	return inSection(operation) ?? inSection('wide');
+	return findInSection(operation) ?? findInSection('wide');
 };
 
 /**
@@ -61,36 +61,36 @@ export const foundIn = <Name extends PolicyName>(layers: readonly Layer[], opera
  * In increasing precedence: built-in defaults, the `release` section, the matching entry's named policies, the entry
  * itself, operation-specific sections, and flags. The config file is ignored for releases managed by another tool.
  */
-export const policyFor = (operation: PolicyOperation, release: PolicyRelease, policies: ReleasePolicies, flags: PolicyFlags): Policy => {
-	const layers = release.isOwned ? [] : layersOf(entryFor(release, policies), policies);
-	return mapPolicy(<Name extends PolicyName>(name: Name): Setting<PolicyValues[Name]> => {
-		const given = name === 'onFailure' || !has(operation, name) ? undefined : (flags as Partial<PolicyValues>)[name];
-		if (given !== undefined) {
-			return {value: given, source: {...nowhere, kind: 'flag', name: flagNames[name as keyof typeof flagNames]}};
+export const resolvePolicy = (operation: PolicyOperation, release: PolicyRelease, policies: ReleasePolicies, flags: PolicyFlags): Policy => {
+	const layers = release.isOwned ? [] : getPolicyLayers(findPolicyEntry(release, policies), policies);
+	return buildPolicy(<Name extends PolicySettingName>(name: Name): PolicySetting<PolicyValues[Name]> => {
+		const flagValue = name === 'onFailure' || !operationSupportsSetting(operation, name) ? undefined : (flags as Partial<PolicyValues>)[name];
+		if (flagValue !== undefined) {
+			return {value: flagValue, source: {...emptySourceLocation, kind: 'flag', name: policyFlagNames[name as keyof typeof policyFlagNames]}};
 		}
 
-		const found = foundIn(layers, operation, name);
+		const found = findSettingInLayers(layers, operation, name);
 		if (found === null) {
-			return {value: builtInOf[operation][name], source: {...nowhere, kind: 'built-in'}};
+			return {value: policyDefaultsByOperation[operation][name], source: {...emptySourceLocation, kind: 'built-in'}};
 		}
 
-		const {layer, written} = found;
+		const {layer, written: configured} = found;
 		const source: PolicySource = {
-			kind: layer.kind, name: layer.name, file: policies.file, line: written.line, key: written.key,
+			kind: layer.kind, name: layer.name, file: policies.file, line: configured.line, key: configured.key,
 		};
-		return {value: written.value, source};
+		return {value: configured.value, source};
 	});
 };
 
 /** Checks whether the config file has settings for this operation and release, regardless of who manages it. */
-export const settlesAny = (operation: PolicyOperation, release: Omit<PolicyRelease, 'isOwned'>, policies: ReleasePolicies): boolean => {
-	const layers = layersOf(entryFor(release, policies), policies);
-	return settingsOf[operation].some(name => foundIn(layers, operation, name) !== null);
+export const hasConfiguredSettings = (operation: PolicyOperation, release: Omit<PolicyRelease, 'isOwned'>, policies: ReleasePolicies): boolean => {
+	const layers = getPolicyLayers(findPolicyEntry(release, policies), policies);
+	return settingsByOperation[operation].some(name => findSettingInLayers(layers, operation, name) !== null);
 };
 
 /** Resolves the policy for every operation, without command-line flags. */
-export const policiesFor = (release: PolicyRelease, policies: ReleasePolicies): Readonly<Record<PolicyOperation, Policy>> => ({
-	rollback: policyFor('rollback', release, policies, {}),
-	uninstall: policyFor('uninstall', release, policies, {}),
-	upgrade: policyFor('upgrade', release, policies, {}),
+export const resolveAllPolicies = (release: PolicyRelease, policies: ReleasePolicies): Readonly<Record<PolicyOperation, Policy>> => ({
+	rollback: resolvePolicy('rollback', release, policies, {}),
+	uninstall: resolvePolicy('uninstall', release, policies, {}),
+	upgrade: resolvePolicy('upgrade', release, policies, {}),
 });

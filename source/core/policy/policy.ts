@@ -22,14 +22,14 @@ export type PolicyValues = {
 	readonly onFailure: 'rollback' | 'keep';
 };
 
-export type PolicyName = keyof PolicyValues;
+export type PolicySettingName = keyof PolicyValues;
 
 /** Based on the flags that each command accepts in Helm 3.22.0 and 4.3.1. */
-export const settingsOf = {
+export const settingsByOperation = {
 	rollback: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'forceConflicts'],
 	uninstall: ['timeout', 'wait', 'noHooks'],
 	upgrade: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'onFailure'],
-} as const satisfies Readonly<Record<PolicyOperation, readonly PolicyName[]>>;
+} as const satisfies Readonly<Record<PolicyOperation, readonly PolicySettingName[]>>;
 
 /**
  * The source of a setting, in increasing order of precedence:
@@ -50,10 +50,10 @@ export type PolicySource = {
 	readonly key: string | null;
 };
 
-export type Setting<T> = {readonly value: T; readonly source: PolicySource};
+export type PolicySetting<T> = {readonly value: T; readonly source: PolicySource};
 
 /** The effective settings for one operation. Settings that it does not support keep their defaults and are unused. */
-export type Policy = {readonly [Name in PolicyName]: Setting<PolicyValues[Name]>};
+export type Policy = {readonly [Name in PolicySettingName]: PolicySetting<PolicyValues[Name]>};
 
 /** The settings given on the command line. */
 export type PolicyFlags = Partial<Omit<PolicyValues, 'onFailure'>>;
@@ -62,7 +62,7 @@ export type PolicyFlags = Partial<Omit<PolicyValues, 'onFailure'>>;
  * The timeout is Helm's default, made explicit so that plans show it. All history is kept because `helm rollback`
  * prunes to ten revisions by default, which can delete the next rollback target (verified on 3.22.0 and 4.3.1).
  */
-export const builtIn: PolicyValues = {
+export const defaultPolicyValues: PolicyValues = {
 	timeout: 300,
 	wait: 'watcher',
 	waitForJobs: false,
@@ -77,14 +77,14 @@ export const builtIn: PolicyValues = {
  * Uninstall does not wait by default: if the wait times out, Helm still deletes the release records and leaves the
  * resources behind (verified on Helm 3 and 4).
  */
-export const builtInOf: Readonly<Record<PolicyOperation, PolicyValues>> = {
-	rollback: builtIn,
-	uninstall: {...builtIn, wait: 'hookOnly'},
-	upgrade: builtIn,
+export const policyDefaultsByOperation: Readonly<Record<PolicyOperation, PolicyValues>> = {
+	rollback: defaultPolicyValues,
+	uninstall: {...defaultPolicyValues, wait: 'hookOnly'},
+	upgrade: defaultPolicyValues,
 };
 
 /** The flags have the same names in Helm and in this tool. */
-export const flagNames: Readonly<Record<Exclude<PolicyName, 'onFailure'>, string>> = {
+export const policyFlagNames: Readonly<Record<Exclude<PolicySettingName, 'onFailure'>, string>> = {
 	timeout: '--timeout',
 	wait: '--wait',
 	waitForJobs: '--wait-for-jobs',
@@ -94,18 +94,18 @@ export const flagNames: Readonly<Record<Exclude<PolicyName, 'onFailure'>, string
 	forceConflicts: '--force-conflicts',
 };
 
-export const mapPolicy = (setting: <Name extends PolicyName>(name: Name) => Setting<PolicyValues[Name]>): Policy => ({
-	timeout: setting('timeout'),
-	wait: setting('wait'),
-	waitForJobs: setting('waitForJobs'),
-	noHooks: setting('noHooks'),
-	historyMax: setting('historyMax'),
-	cleanupOnFail: setting('cleanupOnFail'),
-	forceConflicts: setting('forceConflicts'),
-	onFailure: setting('onFailure'),
+export const buildPolicy = (resolveSetting: <Name extends PolicySettingName>(name: Name) => PolicySetting<PolicyValues[Name]>): Policy => ({
+	timeout: resolveSetting('timeout'),
+	wait: resolveSetting('wait'),
+	waitForJobs: resolveSetting('waitForJobs'),
+	noHooks: resolveSetting('noHooks'),
+	historyMax: resolveSetting('historyMax'),
+	cleanupOnFail: resolveSetting('cleanupOnFail'),
+	forceConflicts: resolveSetting('forceConflicts'),
+	onFailure: resolveSetting('onFailure'),
 });
 
-export const policyValues = (policy: Policy): PolicyValues => ({
+export const getPolicyValues = (policy: Policy): PolicyValues => ({
 	timeout: policy.timeout.value,
 	wait: policy.wait.value,
 	waitForJobs: policy.waitForJobs.value,
@@ -117,4 +117,4 @@ export const policyValues = (policy: Policy): PolicyValues => ({
 });
 
 /** Extracts the settings that came from flags, so that the same plan can be rebuilt. */
-export const flagsOf = (policy: Policy): PolicyFlags => Object.fromEntries(Object.entries(policy).filter(([, {source}]) => source.kind === 'flag').map(([name, {value}]) => [name, value]));
+export const getPolicyFlags = (policy: Policy): PolicyFlags => Object.fromEntries(Object.entries(policy).filter(([, {source}]) => source.kind === 'flag').map(([name, {value}]) => [name, value]));

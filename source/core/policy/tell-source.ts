@@ -1,17 +1,17 @@
 import type {PolicySource} from './policy.ts';
 
 /** Handles both POSIX and Windows paths. */
-const baseName = (file: string): string => file.split(/[\/\\]/v).at(-1) ?? file;
+const getBaseName = (file: string): string => file.split(/[\/\\]/v).at(-1) ?? file;
 
 /** Returns a short location such as `config.yaml:12`. */
-const placeIn = (file: string, line: number): string => `${baseName(file)}:${line}`;
+const formatConfigLocation = (file: string, line: number): string => `${getBaseName(file)}:${line}`;
 
 /**
  * Examples: `config.yaml:12 release.timeout`, `policy careful, config.yaml:20`, `entry 2, config.yaml:31`, `flag
  * --timeout`, `built-in`.
  */
-export const tellSource = ({kind, name, file, line, key}: PolicySource): string => {
-	const place = file === null || line === null ? null : placeIn(file, line);
+export const formatPolicySource = ({kind, name, file, line, key}: PolicySource): string => {
+	const location = file === null || line === null ? null : formatConfigLocation(file, line);
 	switch (kind) {
 		case 'built-in': {
 			return 'built-in';
@@ -22,11 +22,11 @@ export const tellSource = ({kind, name, file, line, key}: PolicySource): string 
 		}
 
 		case 'config': {
-			return [place, key].filter(part => part !== null).join(' ');
+			return [location, key].filter(part => part !== null).join(' ');
 		}
 
 		default: {
-			return [`${kind} ${name ?? ''}`, place].filter(part => part !== null).join(', ');
+			return [`${kind} ${name ?? ''}`, location].filter(part => part !== null).join(', ');
 		}
 	}
 };

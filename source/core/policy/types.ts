@@ -1,8 +1,8 @@
 import type {Glob} from '../text/glob.ts';
-import type {PolicyName, PolicyValues} from './policy.ts';
+import type {PolicySettingName, PolicyValues} from './policy.ts';
 
 /** A value from the config file, with its location. */
-export type Written<T> = {
+export type ConfiguredValue<T> = {
 	readonly value: T;
 	/** The 1-based line number. */
 	readonly line: number;
@@ -16,7 +16,7 @@ export type Written<T> = {
  * Null means unset, which differs from 0 or `false`. `forceConflicts` is always null, because it must be chosen for
  * each plan.
  */
-export type PolicySection = {readonly [Name in PolicyName]: Written<PolicyValues[Name]> | null};
+export type PolicySection = {readonly [Name in PolicySettingName]: ConfiguredValue<PolicyValues[Name]> | null};
 
 /** Release-wide settings (`wide`) and the overrides for each operation. */
 export type PolicyTree = {
@@ -61,7 +61,7 @@ export type ReleasePolicies = {
 	readonly entries: readonly PolicyEntry[];
 };
 
-export const noSection: PolicySection = {
+export const emptyPolicySection: PolicySection = {
 	timeout: null,
 	wait: null,
 	waitForJobs: null,
@@ -72,13 +72,13 @@ export const noSection: PolicySection = {
 	onFailure: null,
 };
 
-export const noTree: PolicyTree = {
-	wide: noSection, rollback: noSection, uninstall: noSection, upgrade: noSection,
+export const emptyPolicyTree: PolicyTree = {
+	wide: emptyPolicySection, rollback: emptyPolicySection, uninstall: emptyPolicySection, upgrade: emptyPolicySection,
 };
 
-export const noPolicies: ReleasePolicies = {
+export const emptyReleasePolicies: ReleasePolicies = {
 	file: null,
-	defaults: noTree,
+	defaults: emptyPolicyTree,
 	named: new Map(),
 	entries: [],
 };

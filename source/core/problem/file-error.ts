@@ -1,4 +1,4 @@
-const meanings: Readonly<Record<string, string>> = {
+const fileErrorMessages: Readonly<Record<string, string>> = {
 	EACCES: 'permission denied',
 	EPERM: 'permission denied',
 	EROFS: 'the file system is read-only',
@@ -17,13 +17,13 @@ const meanings: Readonly<Record<string, string>> = {
 };
 
 /** Returns a system error code such as `ENOENT`, or null if the error has none. */
-export const fileErrorCode = (error: unknown): string | null => error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
+export const getFileErrorCode = (error: unknown): string | null => error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
 
 /**
  * Returns the cause for a message such as `Cannot read FILE: it does not exist`. Unrecognized errors keep their
  * original message.
  */
-export const fileErrorWords = (error: unknown): string => {
-	const code = fileErrorCode(error);
-	return (code === null ? undefined : meanings[code]) ?? (error instanceof Error ? error.message : String(error));
+export const describeFileError = (error: unknown): string => {
+	const code = getFileErrorCode(error);
+	return (code === null ? undefined : fileErrorMessages[code]) ?? (error instanceof Error ? error.message : String(error));
 };

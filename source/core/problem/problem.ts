@@ -14,7 +14,7 @@
  */
 export type ExitCode = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 130;
 
-export const problemExits = {
+export const exitCodesByError = {
 	bug: 1,
 	usage: 2,
 	'no-terminal': 2,
@@ -41,24 +41,24 @@ export const problemExits = {
 	declined: 130,
 } as const satisfies Record<string, ExitCode>;
 
-export type ProblemCode = keyof typeof problemExits;
+export type AppErrorCode = keyof typeof exitCodesByError;
 
 /**
  * An expected failure, such as a failed request, an unreadable file or an invalid flag. Errors in the inspected data,
  * such as an undecodable record, are returned as part of that data instead.
  */
-export type Problem = {
-	readonly code: ProblemCode;
+export type AppError = {
+	readonly code: AppErrorCode;
 	readonly message: string;
 	/** The suggested next step, if there is one. */
 	readonly hint: string | null;
 };
 
 /** Expected failures are returned as values. Exceptions are reserved for bugs. */
-export type Result<T> = {readonly ok: true; readonly value: T} | {readonly ok: false; readonly problem: Problem};
+export type Result<T> = {readonly ok: true; readonly value: T} | {readonly ok: false; readonly problem: AppError};
 
 export const ok = <T>(value: T): Result<T> => ({ok: true, value});
 
-export const fail = (code: ProblemCode, message: string, hint: string | null = null): {readonly ok: false; readonly problem: Problem} => ({ok: false, problem: {code, message, hint}});
+export const fail = (code: AppErrorCode, message: string, hint: string | null = null): {readonly ok: false; readonly problem: AppError} => ({ok: false, problem: {code, message, hint}});
 
-export const exitOf = (problem: Problem): ExitCode => problemExits[problem.code];
+export const getErrorExitCode = (error: AppError): ExitCode => exitCodesByError[error.code];

@@ -1,6 +1,6 @@
 import type {JsonValue} from '../record/types.ts';
 
-const decimal: Readonly<Record<string, number>> = {
+const decimalSuffixExponents: Readonly<Record<string, number>> = {
 	n: -9,
 	u: -6,
 	m: -3,
@@ -13,7 +13,7 @@ const decimal: Readonly<Record<string, number>> = {
 	E: 18,
 };
 
-const binary: Readonly<Record<string, bigint>> = {
+const binarySuffixExponents: Readonly<Record<string, bigint>> = {
 	Ki: 10n,
 	Mi: 20n,
 	Gi: 30n,
@@ -22,20 +22,20 @@ const binary: Readonly<Record<string, bigint>> = {
 	Ei: 60n,
 };
 
-const pattern = /^([+\-]?)(\d*)(?:\.(\d*))?(?:([EGKMPT]i)|([EGMPTkmnu])|[Ee]([+\-]?\d+))?$/v;
+const quantityPattern = /^([+\-]?)(\d*)(?:\.(\d*))?(?:([EGKMPT]i)|([EGMPTkmnu])|[Ee]([+\-]?\d+))?$/v;
 
 // These limits exceed any realistic quantity and bound the cost of the BigInt arithmetic.
-const longest = 64;
-const highestExponent = 60;
+const maxQuantityLength = 64;
+const maxQuantityExponent = 60;
 
 /** Kubernetes rounds excess precision away from zero. */
-const dividedUp = (value: bigint, by: bigint): bigint => {
-	const rest = value % by;
-	return (value / by) + (rest === 0n ? 0n : (value < 0n ? -1n : 1n));
+const divideAwayFromZero = (value: bigint, divisor: bigint): bigint => {
+	const remainder = value % divisor;
+	return (value / divisor) + (remainder === 0n ? 0n : (value < 0n ? -1n : 1n));
 };
 
-const scaled = (value: bigint, exponent: number): bigint => exponent < 0
-	? dividedUp(value, 10n ** BigInt(-exponent))
+const scaleByPowerOfTen = (value: bigint, exponent: number): bigint => exponent < 0
+	? divideAwayFromZero(value, 10n ** BigInt(-exponent))
 	: value * (10n ** BigInt(exponent));
 
 /**
@@ -44,27 +44,27 @@ const scaled = (value: bigint, exponent: number): bigint => exponent < 0
  * Finer precision is rounded up, as in `resource.ParseQuantity`. Returns null for invalid input, more than 64
  * characters or an exponent beyond 60.
  */
-export const quantityOf = (value: JsonValue): bigint | null => {
+export const parseQuantity = (value: JsonValue): bigint | null => {
 	const text = typeof value === 'number' ? String(value) : value;
-	const match = typeof text === 'string' && text.length <= longest ? pattern.exec(text) : null;
-	const [, sign = '', whole = '', fraction = '', power, suffix = '', exponent = '0'] = match ?? [];
+	const match = typeof text === 'string' && text.length <= maxQuantityLength ? quantityPattern.exec(text) : null;
+	const [, sign = '', whole = '', fraction = '', binarySuffix, suffix = '', exponent = '0'] = match ?? [];
 	const digits = `${whole}${fraction}`;
-	if (digits === '' || Math.abs(Number(exponent)) > highestExponent) {
+	if (digits === '' || Math.abs(Number(exponent)) > maxQuantityExponent) {
 		return null;
 	}
 
-	const number = BigInt(digits) * (sign === '-' ? -1n : 1n) * (power === undefined ? 1n : 2n ** binary[power]!);
-	return scaled(number, 9 + decimal[suffix]! + Number(exponent) - fraction.length);
+	const number = BigInt(digits) * (sign === '-' ? -1n : 1n) * (binarySuffix === undefined ? 1n : 2n ** binarySuffixExponents[binarySuffix]!);
+	return scaleByPowerOfTen(number, 9 + decimalSuffixExponents[suffix]! + Number(exponent) - fraction.length);
 };
 
 /** Returns false if either value is not a valid quantity. */
-export const isSameQuantity = (one: JsonValue, other: JsonValue): boolean => {
-	const quantity = quantityOf(one);
-	return quantity !== null && quantity === quantityOf(other);
+export const isSameQuantity = (a: JsonValue, b: JsonValue): boolean => {
+	const quantity = parseQuantity(a);
+	return quantity !== null && quantity === parseQuantity(b);
 };
 
 /**
  * Rounds nano-units up to a multiple of 1m, as the API server does for requests and limits (`SetDefaults_ResourceList`
  * in Kubernetes 1.37.2).
  */
-export const toThousandths = (quantity: bigint): bigint => dividedUp(quantity, 1_000_000n) * 1_000_000n;
+export const roundUpToMilli = (quantity: bigint): bigint => divideAwayFromZero(quantity, 1_000_000n) * 1_000_000n;

@@ -12,29 +12,29 @@ const tarBlockSize = 512;
 /** Deflate expands at most 1032-fold, so one chunk overshoots the size limit by at most 16 MiB. */
 const zipChunkSize = 16 * 1024;
 
-const readString = (bytes: Buffer, start: number, length: number): string => bytes.toString('utf8', start, start + length).split('\0', 1)[0]!;
+const readNullTerminatedString = (bytes: Buffer, start: number, length: number): string => bytes.toString('utf8', start, start + length).split('\0', 1)[0]!;
 
 const readTar = (bytes: Buffer): Archive => {
 	const entries: ArchiveEntry[] = [];
 	let longName: string | undefined;
 	for (let header = 0; bytes[header] !== 0;) {
 		const start = header + tarBlockSize;
-		const size = Number.parseInt(readString(bytes, header + 124, 12), 8);
+		const size = Number.parseInt(readNullTerminatedString(bytes, header + 124, 12), 8);
 		if (!(size >= 0 && start + size <= bytes.length)) {
 			return {entries, error: 'damaged'};
 		}
 
 		const content = bytes.subarray(start, start + size);
-		const type = readString(bytes, header + 156, 1);
+		const type = readNullTerminatedString(bytes, header + 156, 1);
 		if (type === '0' || type === '') {
-			const name = [readString(bytes, header + 345, 155), readString(bytes, header, 100)].filter(Boolean).join('/');
+			const name = [readNullTerminatedString(bytes, header + 345, 155), readNullTerminatedString(bytes, header, 100)].filter(Boolean).join('/');
 			entries.push({name: longName ?? name, bytes: content});
 		}
 
 		// GNU (L) and PAX (x) headers carry the name of the next entry.
-		longName = type === 'L' ? readString(content, 0, 4096) : undefined;
+		longName = type === 'L' ? readNullTerminatedString(content, 0, 4096) : undefined;
 		if (type === 'x') {
-			longName = /^\d+ path=(?<path>.*)$/mv.exec(readString(content, 0, 4096))?.groups?.['path'];
+			longName = /^\d+ path=(?<path>.*)$/mv.exec(readNullTerminatedString(content, 0, 4096))?.groups?.['path'];
 		}
 
 		header = start + (Math.ceil(size / tarBlockSize) * tarBlockSize);
@@ -80,7 +80,7 @@ const readZip = (bytes: Buffer, maxBytes: number): Archive => {
 };
 
 /** Velero stores each object a second time under `VERSION-preferredversion/`. */
-const withoutVeleroCopies = ({entries, error}: Archive): Archive => {
+const dropVeleroCopies = ({entries, error}: Archive): Archive => {
 	const names = new Set(entries.map(({name}) => name));
 	return {
 		error,
@@ -94,9 +94,9 @@ const withoutVeleroCopies = ({entries, error}: Archive): Archive => {
 /** Returns null if the bytes are neither a tar nor a zip archive. */
 export const readArchive = (input: Uint8Array, maxBytes: number): Archive | null => {
 	const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
-	if (readString(bytes, 0, 4) === 'PK\u{3}\u{4}') {
-		return withoutVeleroCopies(readZip(bytes, maxBytes));
+	if (readNullTerminatedString(bytes, 0, 4) === 'PK\u{3}\u{4}') {
+		return dropVeleroCopies(readZip(bytes, maxBytes));
 	}
 
-	return readString(bytes, 257, 9).trim() === 'ustar' ? withoutVeleroCopies(readTar(bytes)) : null;
+	return readNullTerminatedString(bytes, 257, 9).trim() === 'ustar' ? dropVeleroCopies(readTar(bytes)) : null;
 };

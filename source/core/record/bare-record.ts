@@ -1,31 +1,31 @@
 import {Buffer} from 'node:buffer';
-import {readYaml} from '../manifest/read-yaml.ts';
+import {parseHelmYaml} from '../manifest/read-yaml.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
-import {barePayloadsOf, type BarePayload} from './bare-payload.ts';
+import {findBarePayloads, type BarePayload} from './bare-payload.ts';
 import {decodePayload, type DecodeLimits} from './decode-payload.ts';
 import {isMapping} from './json-kinds.ts';
 import {parseJson} from './parse-json.ts';
-import type {DecodedRecord, Fault, Release} from './types.ts';
+import type {DecodedRecord, DecodeError, Release} from './types.ts';
 
 /** `stripped` names what had to be removed before the payload decoded. */
 export type BareRecord = {readonly stored: StoredRecord; readonly decoded: DecodedRecord; readonly stripped?: string};
 
 /** Adds any missing base64 layers, so that the payload is encoded as in a Secret. */
-const asSecretPayload = ({entry, bytes}: BarePayload): string => {
+const toSecretPayload = ({entry, bytes}: BarePayload): string => {
 	const text = Buffer.from(bytes);
 	const inner = entry === 'gzip' ? Buffer.from(text.toString('base64')) : text;
 	return entry === 'outer-base64' ? text.toString() : inner.toString('base64');
 };
 
 /** Returns the name Helm would give the Secret, or an empty string if the release has no name. */
-const nameOf = (release: Release | null): string => release?.name === undefined || release.name === null ? '' : `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
+const inferRecordName = (release: Release | null): string => release?.name === undefined || release.name === null ? '' : `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
 
-const storeBare = (payload: BarePayload, release: Release | null, origin: string): StoredRecord => ({
+const wrapInSyntheticSecret = (payload: BarePayload, release: Release | null, origin: string): StoredRecord => ({
 	object: {
 		driver: 'secret',
 		kind: 'Secret',
 		namespace: release?.namespace ?? null,
-		name: nameOf(release),
+		name: inferRecordName(release),
 		uid: null,
 		resourceVersion: null,
 		type: null,
@@ -36,27 +36,27 @@ const storeBare = (payload: BarePayload, release: Release | null, origin: string
 		writers: [],
 		origin,
 	},
-	payload: asSecretPayload(payload),
-	raw: payload.entry === 'gzip' ? asSecretPayload(payload) : Buffer.from(payload.bytes).toString(),
+	payload: toSecretPayload(payload),
+	raw: payload.entry === 'gzip' ? toSecretPayload(payload) : Buffer.from(payload.bytes).toString(),
 });
 
 /** A pasted payload is more likely to be damaged than the record it was copied from. */
-const askForCluster = (fault: Fault | null): Fault | null => fault === null || fault.layer === 'release' || fault.helm === 'reads'
-	? fault
-	: {...fault, hint: `This copy may be incomplete, so first compare it with the record in the cluster. ${fault.hint}`};
+const addIncompleteCopyHint = (error: DecodeError | null): DecodeError | null => error === null || error.layer === 'release' || error.helm === 'reads'
+	? error
+	: {...error, hint: `This copy may be incomplete, so first compare it with the record in the cluster. ${error.hint}`};
 
-export const decodeBare = (payload: BarePayload, origin: string, limits: DecodeLimits): BareRecord => {
+export const decodeBarePayload = (payload: BarePayload, origin: string, limits: DecodeLimits): BareRecord => {
 	const body = decodePayload(payload.bytes, payload.entry, limits);
 	return {
-		stored: storeBare(payload, body.release, origin),
+		stored: wrapInSyntheticSecret(payload, body.release, origin),
 		decoded: {
-			object: {kind: null, namespace: null, name: null}, driver: null, ...body, fault: askForCluster(body.fault), mismatches: [], helm2: null,
+			object: {kind: null, namespace: null, name: null}, driver: null, ...body, fault: addIncompleteCopyHint(body.fault), mismatches: [], helm2: null,
 		},
 	};
 };
 
 /** Removes the key that `kubectl get secret -o jsonpath={.data}` prints around the payload. */
-const withoutKey = (text: string): string => {
+const stripReleaseKey = (text: string): string => {
 	const trimmed = text.trim();
 	const inner = trimmed.startsWith('{') && trimmed.endsWith('}') ? trimmed.slice(1, -1).trimStart() : trimmed;
 	const key = /^(?<quote>["']?)release\k<quote>[\t ]*:/v.exec(inner)?.[0];
@@ -65,14 +65,14 @@ const withoutKey = (text: string): string => {
 
 /** Converts `helm status -o yaml` to JSON, and returns any other text unchanged. */
 const statusYamlToJson = (text: string): string => {
-	const yaml = text.includes('  last_deployed:') && /^info:/mv.test(text) ? readYaml(text) : null;
+	const yaml = text.includes('  last_deployed:') && /^info:/mv.test(text) ? parseHelmYaml(text) : null;
 	return yaml?.ok === true ? JSON.stringify(yaml.value) : text;
 };
 
-type Repair = {readonly text: string; readonly stripped?: string};
+type PayloadRepair = {readonly text: string; readonly stripped?: string};
 
 /** Lists candidate repairs for a payload that does not decode. The gzip checksum rules out a wrong guess. */
-const listRepairs = (text: string, {release}: DecodedRecord): readonly Repair[] => {
+const listPayloadRepairs = (text: string, {release}: DecodedRecord): readonly PayloadRepair[] => {
 	if (release !== null) {
 		// `helm status` drops the chart and adds live resources, which Helm cannot decode in a stored record.
 		const value = parseJson(text);
@@ -97,11 +97,11 @@ export const readBareRecords = (text: string, origin: string, limits: DecodeLimi
 		return [];
 	}
 
-	const decodeAll = (source: string): readonly BareRecord[] => barePayloadsOf(source).map((payload, index) => decodeBare(payload, `${origin}#${index + 1}`, limits));
-	const source = withoutKey(statusYamlToJson(text));
+	const decodeAll = (source: string): readonly BareRecord[] => findBarePayloads(source).map((payload, index) => decodeBarePayload(payload, `${origin}#${index + 1}`, limits));
+	const source = stripReleaseKey(statusYamlToJson(text));
 	const records = decodeAll(source);
 	const failed = records.find(({decoded}) => !decoded.ok && decoded.fault?.code !== 'too-big');
-	for (const {text: candidate, ...note} of failed === undefined ? [] : listRepairs(source, failed.decoded)) {
+	for (const {text: candidate, ...note} of failed === undefined ? [] : listPayloadRepairs(source, failed.decoded)) {
 		const repaired = decodeAll(candidate);
 		if (repaired.length >= records.length && repaired.every(({decoded}) => decoded.ok)) {
 			return repaired.map(record => ({...record, ...note}));

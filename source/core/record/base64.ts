@@ -6,19 +6,19 @@
 import {Buffer} from 'node:buffer';
 
 /** `character` means an invalid byte and `end` means truncated input. The offset matches the one Go reports. */
-type Base64Fault = {readonly reason: 'character' | 'end'; readonly offset: number};
+type Base64Error = {readonly reason: 'character' | 'end'; readonly offset: number};
 
-type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Fault};
+type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Error};
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-const invalid = 0xFF;
-const padding = 0x3D;
+const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+const invalidBase64Digit = 0xFF;
+const base64PaddingByte = 0x3D;
 
 /** Maps each base64 character to its 6-bit value, and every other byte to 0xFF. */
 export const base64Digits: Uint8Array = (() => {
-	const digits = new Uint8Array(256).fill(invalid);
-	for (let index = 0; index < alphabet.length; index++) {
-		digits[alphabet.codePointAt(index)!] = index;
+	const digits = new Uint8Array(256).fill(invalidBase64Digit);
+	for (let index = 0; index < base64Alphabet.length; index++) {
+		digits[base64Alphabet.codePointAt(index)!] = index;
 	}
 
 	return digits;
@@ -34,10 +34,10 @@ const skipLineBreaks = (source: Uint8Array, position: number): number => {
 	return position;
 };
 
-const refuse = (reason: Base64Fault['reason'], offset: number): Base64Result => ({ok: false, fault: {reason, offset}});
+const rejectBase64 = (reason: Base64Error['reason'], offset: number): Base64Result => ({ok: false, fault: {reason, offset}});
 
 /** Validates the input after the first `=` of a group that has `digits` characters. */
-const endOfPadding = (source: Uint8Array, position: number, digits: number): Base64Fault | null => {
+const validateBase64Padding = (source: Uint8Array, position: number, digits: number): Base64Error | null => {
 	if (digits < 2) {
 		return {reason: 'character', offset: position - 1};
 	}
@@ -48,7 +48,7 @@ const endOfPadding = (source: Uint8Array, position: number, digits: number): Bas
 			return {reason: 'end', offset: position};
 		}
 
-		if (source[position] !== padding) {
+		if (source[position] !== base64PaddingByte) {
 			return {reason: 'character', offset: position - 1};
 		}
 
@@ -60,22 +60,22 @@ const endOfPadding = (source: Uint8Array, position: number, digits: number): Bas
 };
 
 /** Follows Go's decoder byte by byte. Used for input that has line breaks or is invalid. */
-const decodeSlowly = (source: Uint8Array): Base64Result => {
+const decodeBase64Bytewise = (source: Uint8Array): Base64Result => {
 	const bytes = new Uint8Array(Math.ceil(source.length / 4) * 3);
 	let length = 0;
-	let held = 0;
+	let bits = 0;
 	let digits = 0;
 	for (let position = 0; position < source.length; position++) {
 		const byte = source[position]!;
 		const digit = base64Digits[byte]!;
-		if (digit !== invalid) {
-			held = (held << 6) | digit;
+		if (digit !== invalidBase64Digit) {
+			bits = (bits << 6) | digit;
 			digits++;
 			if (digits === 4) {
-				bytes[length++] = held >> 16;
-				bytes[length++] = held >> 8;
-				bytes[length++] = held;
-				held = 0;
+				bytes[length++] = bits >> 16;
+				bytes[length++] = bits >> 8;
+				bytes[length++] = bits;
+				bits = 0;
 				digits = 0;
 			}
 
@@ -86,30 +86,30 @@ const decodeSlowly = (source: Uint8Array): Base64Result => {
 			continue;
 		}
 
-		if (byte !== padding) {
-			return refuse('character', position);
+		if (byte !== base64PaddingByte) {
+			return rejectBase64('character', position);
 		}
 
-		const fault = endOfPadding(source, position + 1, digits);
+		const fault = validateBase64Padding(source, position + 1, digits);
 		if (fault !== null) {
 			return {ok: false, fault};
 		}
 
-		bytes[length++] = held >> (digits === 2 ? 4 : 10);
+		bytes[length++] = bits >> (digits === 2 ? 4 : 10);
 		if (digits === 3) {
-			bytes[length++] = held >> 2;
+			bytes[length++] = bits >> 2;
 		}
 
 		return {ok: true, bytes: bytes.subarray(0, length)};
 	}
 
-	return digits === 0 ? {ok: true, bytes: bytes.subarray(0, length)} : refuse('end', source.length - digits);
+	return digits === 0 ? {ok: true, bytes: bytes.subarray(0, length)} : rejectBase64('end', source.length - digits);
 };
 
 /** Assumes valid base64 without line breaks. */
-const expectedLength = (text: string): number => {
-	const pads = text.endsWith('==') ? 2 : Number(text.endsWith('='));
-	return (text.length / 4 * 3) - pads;
+const getDecodedBase64Length = (text: string): number => {
+	const paddingLength = text.endsWith('==') ? 2 : Number(text.endsWith('='));
+	return (text.length / 4 * 3) - paddingLength;
 };
 
 /**
@@ -123,10 +123,10 @@ export const decodeBase64 = (input: string | Uint8Array): Base64Result => {
 	const text = source.toString('latin1');
 	if (text.length % 4 === 0 && !text.includes('-') && !text.includes('_')) {
 		const bytes = Buffer.from(text, 'base64');
-		if (bytes.length === expectedLength(text)) {
+		if (bytes.length === getDecodedBase64Length(text)) {
 			return {ok: true, bytes};
 		}
 	}
 
-	return decodeSlowly(source);
+	return decodeBase64Bytewise(source);
 };

@@ -1,51 +1,51 @@
-import {defineKey} from './define-key.ts';
+import {setOwnProperty} from './define-key.ts';
 import {isMapping, type Mapping} from './json-kinds.ts';
 import type {JsonValue, Release} from './types.ts';
 
 /** Values are merged in a `Map` so that keys such as `__proto__` have no special meaning. */
-type OpenTable = Map<string, JsonValue>;
+type ValuesMap = Map<string, JsonValue>;
 
-function openTable(table: Mapping): OpenTable {
-	const opened: OpenTable = new Map();
+function toValuesMap(table: Mapping): ValuesMap {
+	const values: ValuesMap = new Map();
 	for (const [key, value] of Object.entries(table)) {
-		opened.set(key, value);
+		values.set(key, value);
 	}
 
-	return opened;
+	return values;
 }
 
-function closeTable(table: OpenTable): Mapping {
-	const closed: Record<string, JsonValue> = {};
+function toSortedMapping(table: ValuesMap): Mapping {
+	const sorted: Record<string, JsonValue> = {};
 	for (const key of table.keys().toArray().toSorted()) {
-		defineKey(closed, key, table.get(key)!);
+		setOwnProperty(sorted, key, table.get(key)!);
 	}
 
-	return closed;
+	return sorted;
 }
 
 /** Removes null values from nested mappings. Lists are left unchanged. */
-const withoutNulls = (table: Mapping): Mapping => Object.fromEntries(Object.entries(table)
+const removeNullValues = (table: Mapping): Mapping => Object.fromEntries(Object.entries(table)
 	.filter(([, value]) => value !== null)
-	.map(([key, value]) => [key, isMapping(value) ? withoutNulls(value) : value]));
+	.map(([key, value]) => [key, isMapping(value) ? removeNullValues(value) : value]));
 
 /**
  * Merges user values over defaults. Mappings are merged recursively and other user values win. A null deletes the
  * default, but is kept if the default is also null or missing.
  */
-function coalesce(user: Mapping, defaults: Mapping): Mapping {
-	const merged = openTable(user);
+function coalesceValues(userValues: Mapping, defaults: Mapping): Mapping {
+	const merged = toValuesMap(userValues);
 	for (const [key, value] of Object.entries(defaults)) {
-		const own = merged.get(key);
-		if (own === undefined) {
+		const userValue = merged.get(key);
+		if (userValue === undefined) {
 			merged.set(key, value);
-		} else if (own === null && value !== null) {
+		} else if (userValue === null && value !== null) {
 			merged.delete(key);
-		} else if (isMapping(own) && isMapping(value)) {
-			merged.set(key, coalesce(own, value));
+		} else if (isMapping(userValue) && isMapping(value)) {
+			merged.set(key, coalesceValues(userValue, value));
 		}
 	}
 
-	return closeTable(merged);
+	return toSortedMapping(merged);
 }
 
 /**
@@ -55,22 +55,22 @@ function coalesce(user: Mapping, defaults: Mapping): Mapping {
  * always deletes the key. Helm 4 drops nulls in chart defaults and Helm 3 keeps them (`pkg/chartutil/coalesce.go` in
  * 3.22.0, `pkg/chart/common/util/coalesce.go` in 4.3.1); `major` selects the behavior.
  */
-export function computedValues(release: Pick<Release, 'config' | 'chartValues'>, major: 3 | 4 = 4): Mapping {
-	const merged = openTable(release.config);
+export function computeReleaseValues(release: Pick<Release, 'config' | 'chartValues'>, major: 3 | 4 = 4): Mapping {
+	const merged = toValuesMap(release.config);
 	const keepsNulls = major === 3;
-	const settle = (value: JsonValue): JsonValue => !keepsNulls && isMapping(value) ? withoutNulls(value) : value;
+	const normalizeDefault = (value: JsonValue): JsonValue => !keepsNulls && isMapping(value) ? removeNullValues(value) : value;
 	for (const [key, value] of Object.entries(release.chartValues)) {
-		const own = merged.get(key);
-		if (own === null) {
+		const userValue = merged.get(key);
+		if (userValue === null) {
 			merged.delete(key);
-		} else if (own === undefined) {
+		} else if (userValue === undefined) {
 			if (keepsNulls || value !== null) {
-				merged.set(key, settle(value));
+				merged.set(key, normalizeDefault(value));
 			}
-		} else if (isMapping(own) && isMapping(value)) {
-			merged.set(key, coalesce(own, settle(value) as Mapping));
+		} else if (isMapping(userValue) && isMapping(value)) {
+			merged.set(key, coalesceValues(userValue, normalizeDefault(value) as Mapping));
 		}
 	}
 
-	return closeTable(merged);
+	return toSortedMapping(merged);
 }

@@ -1,7 +1,7 @@
-import type {ObjectsFault} from '../object/read-objects.ts';
+import type {DumpParseError} from '../object/read-objects.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
 import {decodeRecord} from './decode-record.ts';
-import {makeFault} from './fault.ts';
+import {createDecodeError} from './fault.ts';
 import {parseInput, type InputLimits, type ParsedInput} from './parse-input.ts';
 import type {DecodedRecord} from './types.ts';
 
@@ -15,7 +15,7 @@ export type DecodedInput = Pick<ParsedInput, 'kind' | 'faults' | 'problems' | 'n
 };
 
 /** Creates a placeholder for a record whose name appears in a document that could not be parsed. */
-const lostRecord = ({message, line, record}: ObjectsFault): DecodedRecord => ({
+const createUnparsableRecord = ({message, line, record}: DumpParseError): DecodedRecord => ({
 	object: {kind: null, namespace: null, name: record},
 	driver: null,
 	ok: false,
@@ -23,7 +23,7 @@ const lostRecord = ({message, line, record}: ObjectsFault): DecodedRecord => ({
 	layers: [{layer: 'object', ok: false, bytes: null}],
 	sizes: {payload: null, json: null, parts: {}},
 	mismatches: [],
-	fault: makeFault('bad-object', {detail: `${message}, line ${line}`}),
+	fault: createDecodeError('bad-object', {detail: `${message}, line ${line}`}),
 	helm2: null,
 });
 
@@ -35,7 +35,7 @@ export const decodeInput = (bytes: Uint8Array, limits: InputLimits, name = 'inpu
 		records: [
 			...records.map(record => decodeRecord(record, limits)),
 			...bare.map(({decoded}) => decoded),
-			...input.faults.filter(({record}) => record !== null).map(fault => lostRecord(fault)),
+			...input.faults.filter(({record}) => record !== null).map(error => createUnparsableRecord(error)),
 		],
 		stored: [...records, ...bare.map(({stored}) => stored)],
 		others: others.length,

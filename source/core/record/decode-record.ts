@@ -2,24 +2,24 @@ import {Buffer} from 'node:buffer';
 import {parseRecordName} from '../object/record-name.ts';
 import type {StoredObject, StoredRecord} from '../object/stored-object.ts';
 import {decodePayload, type DecodedPayload, type DecodeLimits} from './decode-payload.ts';
-import {makeFault} from './fault.ts';
-import {helm2Facts, isHelm2} from './helm2.ts';
-import {findMismatches} from './mismatches.ts';
-import type {DecodedRecord, Fault} from './types.ts';
+import {createDecodeError} from './fault.ts';
+import {readHelm2Metadata, isHelm2Record} from './helm2.ts';
+import {findRecordMismatches} from './mismatches.ts';
+import type {DecodedRecord, DecodeError} from './types.ts';
 
-const recordType = 'helm.sh/release.v1';
+const releaseSecretType = 'helm.sh/release.v1';
 
-const withoutPayload = (payload: string | null): DecodedPayload => ({
+const createMissingPayloadResult = (payload: string | null): DecodedPayload => ({
 	ok: false,
 	release: null,
 	layers: [{layer: 'object', ok: false, bytes: null}],
 	sizes: {payload: payload === null ? null : 0, json: null, parts: {}},
-	fault: makeFault(payload === null ? 'no-payload' : 'empty-payload'),
+	fault: createDecodeError(payload === null ? 'no-payload' : 'empty-payload'),
 });
 
-function decodeBody({object, payload}: StoredRecord, limits: DecodeLimits): DecodedPayload {
+function decodeRecordBody({object, payload}: StoredRecord, limits: DecodeLimits): DecodedPayload {
 	if (payload === null || payload === '') {
-		return withoutPayload(payload);
+		return createMissingPayloadResult(payload);
 	}
 
 	const input = Buffer.from(payload);
@@ -28,7 +28,7 @@ function decodeBody({object, payload}: StoredRecord, limits: DecodeLimits): Deco
 }
 
 /** An object without a name was truncated when it was copied, so a decode error says nothing about the cluster. */
-const ofFragment = (body: DecodedPayload): DecodedPayload => body.ok || body.fault === null
+const addTruncatedObjectHint = (body: DecodedPayload): DecodedPayload => body.ok || body.fault === null
 	? body
 	: {...body, fault: {...body.fault, hint: 'The enclosing object is also incomplete, so the file was truncated. Export it again: `kubectl get secret NAME -o yaml`.'}};
 
@@ -36,31 +36,31 @@ const ofFragment = (body: DecodedPayload): DecodedPayload => body.ok || body.fau
  * Reports a type or name that no released Helm version writes. This takes precedence over a decode error, because the
  * body may be in a different format.
  */
-const foreignFault = ({type, name, labels}: StoredObject, body: Fault | null): Fault | null => {
-	const isTypeForeign = type !== null && type !== recordType;
-	if (!isTypeForeign && (name === '' || parseRecordName(name) !== null)) {
+const validateRecordTypeAndName = ({type, name, labels}: StoredObject, body: DecodeError | null): DecodeError | null => {
+	const hasUnexpectedType = type !== null && type !== releaseSecretType;
+	if (!hasUnexpectedType && (name === '' || parseRecordName(name) !== null)) {
 		return null;
 	}
 
-	const inner = body === null ? '' : `. Decoding it as \`${recordType}\` also reports an error (${body.code}, layer ${body.layer}): ${body.message.replace(/\.$/v, '')}`;
+	const bodyErrorSuffix = body === null ? '' : `. Decoding it as \`${releaseSecretType}\` also reports an error (${body.code}, layer ${body.layer}): ${body.message.replace(/\.$/v, '')}`;
 	const details = {
-		detail: `found \`${isTypeForeign ? type : name}\`${inner}`,
+		detail: `found \`${hasUnexpectedType ? type : name}\`${bodyErrorSuffix}`,
 		...(labels['owner'] === 'helm'
 			? {helm: body?.helm ?? 'reads'} as const
 			: {helm: 'skips', hint: 'It also lacks the label `owner=helm`, so Helm ignores it. Find out what created it before you change the release.'} as const),
 	};
-	return makeFault(isTypeForeign ? 'foreign-type' : 'foreign-name', details);
+	return createDecodeError(hasUnexpectedType ? 'foreign-type' : 'foreign-name', details);
 };
 
 /** Tiller records are recognized but not decoded. This is not an error, although Helm 3 and 4 cannot read them. */
-const helm2Record = (record: StoredRecord): Omit<DecodedRecord, 'object' | 'driver'> => ({
+const createHelm2Result = (record: StoredRecord): Omit<DecodedRecord, 'object' | 'driver'> => ({
 	ok: false,
 	release: null,
 	layers: record.payload === null ? [] : [{layer: 'object', ok: true, bytes: Buffer.byteLength(record.payload)}],
 	sizes: {payload: null, json: null, parts: {}},
-	mismatches: findMismatches(record.object, null),
+	mismatches: findRecordMismatches(record.object, null),
 	fault: null,
-	helm2: helm2Facts(record.object),
+	helm2: readHelm2Metadata(record.object),
 });
 
 /**
@@ -71,19 +71,19 @@ const helm2Record = (record: StoredRecord): Omit<DecodedRecord, 'object' | 'driv
 export function decodeRecord(record: StoredRecord, limits: DecodeLimits): DecodedRecord {
 	const {object} = record;
 	const identity = {object: {kind: object.kind, namespace: object.namespace, name: object.name === '' ? null : object.name}, driver: object.driver};
-	if (isHelm2(object)) {
-		return {...identity, ...helm2Record(record)};
+	if (isHelm2Record(object)) {
+		return {...identity, ...createHelm2Result(record)};
 	}
 
-	const read = decodeBody(record, limits);
-	const body = object.name === '' ? ofFragment(read) : read;
-	const foreign = foreignFault(object, body.fault);
+	const decoded = decodeRecordBody(record, limits);
+	const body = object.name === '' ? addTruncatedObjectHint(decoded) : decoded;
+	const typeOrNameError = validateRecordTypeAndName(object, body.fault);
 	return {
 		...identity,
 		...body,
-		layers: foreign === null ? body.layers : body.layers.map(report => report.layer === 'object' ? {...report, ok: false} : report),
-		fault: foreign ?? body.fault,
-		mismatches: findMismatches(object, body.release),
+		layers: typeOrNameError === null ? body.layers : body.layers.map(report => report.layer === 'object' ? {...report, ok: false} : report),
+		fault: typeOrNameError ?? body.fault,
+		mismatches: findRecordMismatches(object, body.release),
 		helm2: null,
 	};
 }

@@ -1,57 +1,57 @@
-import type {Fault, FaultCode, HelmReaction, Layer} from './types.ts';
+import type {DecodeError, DecodeErrorCode, HelmDecodeBehavior, EncodingLayer} from './types.ts';
 
-type Words = {
-	readonly layer: Layer;
-	readonly helm: HelmReaction;
+type DecodeErrorTemplate = {
+	readonly layer: EncodingLayer;
+	readonly helm: HelmDecodeBehavior;
 	/** A sentence without a final period, so that a detail can follow after a colon. */
 	readonly what: string;
 	readonly hint: string;
 };
 
 /** Helm silently skips an undecodable record when it lists releases or revisions (verified on 3.22.0 and 4.3.1). */
-const lost = '`helm list`, `history` and `upgrade` ignore this revision; `helm get --revision` and `status --revision` fail (Helm 3 panics). Restore the record from a backup, or back it up and delete it to free its revision number.';
+const undecodableRecordHint = '`helm list`, `history` and `upgrade` ignore this revision; `helm get --revision` and `status --revision` fail (Helm 3 panics). Restore the record from a backup, or back it up and delete it to free its revision number.';
 
-const fetchWhole = 'If this came from a metadata list or a filtered export, fetch the full object: `kubectl get secret NAME -o yaml`. If the payload is also missing in the cluster, restore the record from a backup.';
+const missingPayloadHint = 'If this came from a metadata list or a filtered export, fetch the full object: `kubectl get secret NAME -o yaml`. If the payload is also missing in the cluster, restore the record from a backup.';
 
-const wordsByCode: Readonly<Record<FaultCode, Words>> = {
+const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate>> = {
 	'bad-object': {
 		layer: 'object', helm: 'skips', what: 'The document that contains the record is not valid YAML or JSON', hint: 'Export the object again: `kubectl get secret NAME -o yaml`. Text copied from a terminal or chat is often truncated or loses its indentation.',
 	},
 	'no-payload': {
-		layer: 'object', helm: 'skips', what: 'The object has no `release` key, so there is nothing to decode', hint: fetchWhole,
+		layer: 'object', helm: 'skips', what: 'The object has no `release` key, so there is nothing to decode', hint: missingPayloadHint,
 	},
 	'empty-payload': {
-		layer: 'object', helm: 'skips', what: 'The `release` key is empty', hint: fetchWhole,
+		layer: 'object', helm: 'skips', what: 'The `release` key is empty', hint: missingPayloadHint,
 	},
 	'bad-base64': {
-		layer: 'base64', helm: 'skips', what: 'The payload is not standard base64', hint: lost,
+		layer: 'base64', helm: 'skips', what: 'The payload is not standard base64', hint: undecodableRecordHint,
 	},
 	'truncated-base64': {
-		layer: 'base64', helm: 'skips', what: 'The base64 data is truncated in the middle of a four-character group', hint: lost,
+		layer: 'base64', helm: 'skips', what: 'The base64 data is truncated in the middle of a four-character group', hint: undecodableRecordHint,
 	},
 	'bad-gzip-header': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip header is damaged', hint: lost,
+		layer: 'gzip', helm: 'skips', what: 'The gzip header is damaged', hint: undecodableRecordHint,
 	},
 	'bad-deflate': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip data cannot be decompressed', hint: lost,
+		layer: 'gzip', helm: 'skips', what: 'The gzip data cannot be decompressed', hint: undecodableRecordHint,
 	},
 	'truncated-gzip': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip data is truncated', hint: lost,
+		layer: 'gzip', helm: 'skips', what: 'The gzip data is truncated', hint: undecodableRecordHint,
 	},
 	'bad-checksum': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip checksum does not match, so the data is corrupted', hint: lost,
+		layer: 'gzip', helm: 'skips', what: 'The gzip checksum does not match, so the data is corrupted', hint: undecodableRecordHint,
 	},
 	'bad-length': {
-		layer: 'gzip', helm: 'skips', what: 'The decompressed size does not match the size in the gzip trailer', hint: lost,
+		layer: 'gzip', helm: 'skips', what: 'The decompressed size does not match the size in the gzip trailer', hint: undecodableRecordHint,
 	},
 	'trailing-bytes': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip data is followed by extra bytes, which Helm rejects', hint: lost,
+		layer: 'gzip', helm: 'skips', what: 'The gzip data is followed by extra bytes, which Helm rejects', hint: undecodableRecordHint,
 	},
 	'too-big': {
 		layer: 'gzip', helm: 'reads', what: 'The decompressed payload exceeds the size limit', hint: 'Helm has no such limit and decompresses the whole record. If you trust it, raise the limit with `--max-decoded`.',
 	},
 	'bad-json': {
-		layer: 'json', helm: 'skips', what: 'The decoded payload is not valid JSON', hint: lost,
+		layer: 'json', helm: 'skips', what: 'The decoded payload is not valid JSON', hint: undecodableRecordHint,
 	},
 	'too-deep': {
 		layer: 'json',
@@ -60,13 +60,13 @@ const wordsByCode: Readonly<Record<FaultCode, Words>> = {
 		hint: 'Helm can decode it. Values and hooks below that depth are omitted here; the record itself is unchanged.',
 	},
 	'not-a-release': {
-		layer: 'release', helm: 'skips', what: 'The payload is valid JSON but not a release object', hint: lost,
+		layer: 'release', helm: 'skips', what: 'The payload is valid JSON but not a release object', hint: undecodableRecordHint,
 	},
 	'no-info': {
 		layer: 'release', helm: 'panics', what: 'The release has no `info` field and therefore no status', hint: 'This record makes `helm history` panic, and `helm list` for the whole namespace. Back it up and delete it, or restore it from a backup.',
 	},
 	'bad-field': {
-		layer: 'release', helm: 'skips', what: 'A release field has a value that Helm cannot decode', hint: lost,
+		layer: 'release', helm: 'skips', what: 'A release field has a value that Helm cannot decode', hint: undecodableRecordHint,
 	},
 	'foreign-type': {
 		layer: 'object', helm: 'reads', what: 'The Secret type is not `helm.sh/release.v1`, the only type Helm writes', hint: 'Helm selects records by label and ignores the type. Find out what created this Secret before you change the release.',
@@ -79,29 +79,29 @@ const wordsByCode: Readonly<Record<FaultCode, Words>> = {
 	},
 };
 
-export const faultCodes = Object.keys(wordsByCode) as readonly FaultCode[];
+export const decodeErrorCodes = Object.keys(decodeErrorTemplates) as readonly DecodeErrorCode[];
 
-type FaultDetails = {
+type DecodeErrorOverrides = {
 	readonly offset?: number | null;
 	/** Appended to the default message after a colon. */
 	readonly detail?: string;
 	/** The likely cause, placed before the hint. */
 	readonly lead?: string | null;
-	readonly layer?: Layer;
-	readonly helm?: HelmReaction;
+	readonly layer?: EncodingLayer;
+	readonly helm?: HelmDecodeBehavior;
 	/** Replaces the default hint. */
 	readonly hint?: string;
 };
 
-export const makeFault = (code: FaultCode, details: FaultDetails = {}): Fault => {
-	const usual = wordsByCode[code];
-	const hint = details.hint ?? usual.hint;
+export const createDecodeError = (code: DecodeErrorCode, overrides: DecodeErrorOverrides = {}): DecodeError => {
+	const template = decodeErrorTemplates[code];
+	const hint = overrides.hint ?? template.hint;
 	return {
 		code,
-		message: details.detail === undefined ? `${usual.what}.` : `${usual.what}: ${details.detail}.`,
-		layer: details.layer ?? usual.layer,
-		offset: details.offset ?? null,
-		helm: details.helm ?? usual.helm,
-		hint: details.lead === undefined || details.lead === null ? hint : `${details.lead} ${hint}`,
+		message: overrides.detail === undefined ? `${template.what}.` : `${template.what}: ${overrides.detail}.`,
+		layer: overrides.layer ?? template.layer,
+		offset: overrides.offset ?? null,
+		helm: overrides.helm ?? template.helm,
+		hint: overrides.lead === undefined || overrides.lead === null ? hint : `${overrides.lead} ${hint}`,
 	};
 };

@@ -1,6 +1,6 @@
 import type {JsonValue} from './types.ts';
 
-const escapes: ReadonlyMap<string, string> = new Map([
+const goJsonEscapes: ReadonlyMap<string, string> = new Map([
 	['<', String.raw`\u003c`],
 	['>', String.raw`\u003e`],
 	['&', String.raw`\u0026`],
@@ -12,4 +12,4 @@ const escapes: ReadonlyMap<string, string> = new Map([
  * Serializes a value as Go's encoder does, to match Helm's output: compact, with `<`, `>`, `&`, U+2028 and U+2029
  * escaped.
  */
-export const toGoJson = (value: JsonValue): string => JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gv, character => escapes.get(character)!);
+export const toGoJson = (value: JsonValue): string => JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gv, character => goJsonEscapes.get(character)!);

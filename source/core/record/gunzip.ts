@@ -7,33 +7,33 @@ fields disagree) and does not report where a stream ends, which is needed to fin
 import {Buffer, constants} from 'node:buffer';
 import {crc32, inflateRawSync, type InflateRaw} from 'node:zlib';
 import {hasGzipMagic, readGzipHeader} from './gzip-header.ts';
-import type {FaultCode} from './types.ts';
+import type {DecodeErrorCode} from './types.ts';
 
-type GunzipFault = {
-	readonly code: Extract<FaultCode, 'bad-gzip-header' | 'bad-deflate' | 'truncated-gzip' | 'bad-checksum' | 'bad-length' | 'trailing-bytes' | 'too-big'>;
+type GunzipError = {
+	readonly code: Extract<DecodeErrorCode, 'bad-gzip-header' | 'bad-deflate' | 'truncated-gzip' | 'bad-checksum' | 'bad-length' | 'trailing-bytes' | 'too-big'>;
 	/** Null inside deflate data, where zlib reports no position. */
 	readonly offset: number | null;
 	readonly detail: string | null;
 };
 
-type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: GunzipFault};
+type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: GunzipError};
 
-type Member = {readonly bytes: Uint8Array; readonly end: number};
+type GzipMember = {readonly bytes: Uint8Array; readonly end: number};
 
-const trailerSize = 8;
-const tooBig: GunzipFault = {code: 'too-big', offset: null, detail: null};
+const gzipTrailerBytes = 8;
+const outputTooLargeError: GunzipError = {code: 'too-big', offset: null, detail: null};
 
-const inflate = (input: Buffer, start: number, maxBytes: number): Member | GunzipFault => {
+const inflateGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMember | GunzipError => {
 	try {
 		// Small chunks after the first member keep a stream of many tiny members from allocating 16 KiB each.
 		const options = {info: true, chunkSize: start < 1024 ? 16_384 : 256, maxOutputLength: Math.min(maxBytes + 1, constants.MAX_LENGTH)};
 		// Node's type definitions do not model the result of `info: true`.
 		const {buffer, engine} = inflateRawSync(input.subarray(start), options) as unknown as {buffer: Buffer; engine: InflateRaw};
-		return buffer.length > maxBytes ? tooBig : {bytes: buffer, end: start + engine.bytesWritten};
+		return buffer.length > maxBytes ? outputTooLargeError : {bytes: buffer, end: start + engine.bytesWritten};
 	} catch (error) {
 		const {code, message} = error as NodeJS.ErrnoException;
 		if (code === 'ERR_BUFFER_TOO_LARGE') {
-			return tooBig;
+			return outputTooLargeError;
 		}
 
 		return code === 'Z_BUF_ERROR'
@@ -42,20 +42,20 @@ const inflate = (input: Buffer, start: number, maxBytes: number): Member | Gunzi
 	}
 };
 
-const readMember = (input: Buffer, start: number, maxBytes: number): Member | GunzipFault => {
+const readGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMember | GunzipError => {
 	const header = readGzipHeader(input, start);
 	if (!header.ok) {
 		const {reason, offset, detail} = header.fault;
 		return {code: reason === 'end' ? 'truncated-gzip' : 'bad-gzip-header', offset, detail};
 	}
 
-	const inflated = inflate(input, header.end, maxBytes);
+	const inflated = inflateGzipMember(input, header.end, maxBytes);
 	if ('code' in inflated) {
 		return inflated;
 	}
 
 	const {bytes, end} = inflated;
-	if (end + trailerSize > input.length) {
+	if (end + gzipTrailerBytes > input.length) {
 		return {code: 'truncated-gzip', offset: input.length, detail: 'it ends before the checksum and the length'};
 	}
 
@@ -63,7 +63,7 @@ const readMember = (input: Buffer, start: number, maxBytes: number): Member | Gu
 		return {code: 'bad-checksum', offset: end, detail: null};
 	}
 
-	return input.readUInt32LE(end + 4) === bytes.length ? {bytes, end: end + trailerSize} : {code: 'bad-length', offset: end + 4, detail: null};
+	return input.readUInt32LE(end + 4) === bytes.length ? {bytes, end: end + gzipTrailerBytes} : {code: 'bad-length', offset: end + 4, detail: null};
 };
 
 /** Decompresses and joins all members, and stops as soon as the output exceeds `maxBytes`. */
@@ -73,7 +73,7 @@ export const gunzip = (bytes: Uint8Array, maxBytes: number): GunzipResult => {
 	let remaining = maxBytes;
 	let position = 0;
 	do {
-		const member = readMember(input, position, remaining);
+		const member = readGzipMember(input, position, remaining);
 		if ('code' in member) {
 			return {ok: false, fault: member};
 		}

@@ -5,7 +5,7 @@
  */
 
 /** The reason is an unexpected byte, an unexpected end of input, or nesting deeper than Go allows. */
-export type JsonFault = {readonly reason: 'character' | 'end' | 'depth'; readonly offset: number};
+export type JsonSyntaxError = {readonly reason: 'character' | 'end' | 'depth'; readonly offset: number};
 
 export type JsonCursor = {
 	readonly bytes: Uint8Array;
@@ -15,26 +15,26 @@ export type JsonCursor = {
 	/** The maximum `depth` reached so far. */
 	deepest: number;
 	/** The first syntax error. Scanning functions return false when they set it. */
-	fault: JsonFault | null;
+	fault: JsonSyntaxError | null;
 	/** The offset of the first number that overflows a 64-bit float. Callers reset it to null. */
 	overflow: number | null;
 };
 
 /** Go's decoder rejects deeper nesting. */
-export const deepestNesting = 10_000;
+export const maxGoJsonDepth = 10_000;
 
 export const createJsonCursor = (bytes: Uint8Array): JsonCursor => ({bytes, position: 0, depth: 0, deepest: 0, fault: null, overflow: null});
 
 export const jsonBytes = {quote: 0x22, comma: 0x2C, minus: 0x2D, dot: 0x2E, colon: 0x3A, openArray: 0x5B, backslash: 0x5C, closeArray: 0x5D, openObject: 0x7B, closeObject: 0x7D} as const;
 
 /** Records an unexpected byte or end of input at the current position. */
-export const refuse = (cursor: JsonCursor): false => {
+export const reportJsonSyntaxError = (cursor: JsonCursor): false => {
 	const {bytes, position} = cursor;
 	cursor.fault ??= {reason: position >= bytes.length ? 'end' : 'character', offset: Math.min(position, bytes.length)};
 	return false;
 };
 
-const isSpace = (() => {
+const jsonWhitespaceTable = (() => {
 	const spaces = new Uint8Array(256);
 	for (const byte of [0x20, 0x09, 0x0A, 0x0D]) {
 		spaces[byte] = 1;
@@ -43,10 +43,10 @@ const isSpace = (() => {
 	return spaces;
 })();
 
-export const skipSpace = (cursor: JsonCursor): void => {
+export const skipJsonWhitespace = (cursor: JsonCursor): void => {
 	const {bytes} = cursor;
 	let {position} = cursor;
-	while (isSpace[bytes[position]!] === 1) {
+	while (jsonWhitespaceTable[bytes[position]!] === 1) {
 		position++;
 	}
 

@@ -1,14 +1,14 @@
-import {jsonBytes, refuse, type JsonCursor} from './json-cursor.ts';
+import {jsonBytes, reportJsonSyntaxError, type JsonCursor} from './json-cursor.ts';
 
 /** Lookup table with 1 for each byte that may appear unescaped in a JSON string. */
-const plainInString = (() => {
+const unescapedByteTable = (() => {
 	const plain = new Uint8Array(256).fill(1, 0x20);
 	plain[jsonBytes.quote] = 0;
 	plain[jsonBytes.backslash] = 0;
 	return plain;
 })();
 
-const setOf = (characters: string): Uint8Array => {
+const createByteTable = (characters: string): Uint8Array => {
 	const set = new Uint8Array(256);
 	for (const character of characters) {
 		set[character.codePointAt(0)!] = 1;
@@ -17,19 +17,19 @@ const setOf = (characters: string): Uint8Array => {
 	return set;
 };
 
-const digits = setOf('0123456789');
-const hexDigits = setOf('0123456789abcdefABCDEF');
-const shortEscapes = setOf(String.raw`"\/bfnrt`);
+const decimalDigitTable = createByteTable('0123456789');
+const hexDigitTable = createByteTable('0123456789abcdefABCDEF');
+const shortEscapeTable = createByteTable(String.raw`"\/bfnrt`);
 
 /** A number without an exponent needs more digits than this to overflow a 64-bit float. */
-const longestFloat = 308;
+const maxFloatDigits = 308;
 
 /** Expects the cursor to be on the opening quote. */
-export const skipString = (cursor: JsonCursor): boolean => {
+export const skipJsonString = (cursor: JsonCursor): boolean => {
 	const {bytes} = cursor;
 	let position = cursor.position + 1;
 	for (;;) {
-		while (plainInString[bytes[position]!] === 1) {
+		while (unescapedByteTable[bytes[position]!] === 1) {
 			position++;
 		}
 
@@ -40,24 +40,24 @@ export const skipString = (cursor: JsonCursor): boolean => {
 		}
 
 		if (bytes[position] !== jsonBytes.backslash) {
-			return refuse(cursor);
+			return reportJsonSyntaxError(cursor);
 		}
 
 		cursor.position++;
 		const escape = bytes[position + 1]!;
-		if (shortEscapes[escape] === 1) {
+		if (shortEscapeTable[escape] === 1) {
 			position += 2;
 			continue;
 		}
 
 		if (escape !== 0x75) {
-			return refuse(cursor);
+			return reportJsonSyntaxError(cursor);
 		}
 
 		for (let index = 2; index < 6; index++) {
 			cursor.position = position + index;
-			if (hexDigits[bytes[position + index]!] !== 1) {
-				return refuse(cursor);
+			if (hexDigitTable[bytes[position + index]!] !== 1) {
+				return reportJsonSyntaxError(cursor);
 			}
 		}
 
@@ -67,25 +67,25 @@ export const skipString = (cursor: JsonCursor): boolean => {
 
 const skipDigits = (cursor: JsonCursor): boolean => {
 	const {bytes} = cursor;
-	if (digits[bytes[cursor.position]!] !== 1) {
-		return refuse(cursor);
+	if (decimalDigitTable[bytes[cursor.position]!] !== 1) {
+		return reportJsonSyntaxError(cursor);
 	}
 
-	while (digits[bytes[cursor.position]!] === 1) {
+	while (decimalDigitTable[bytes[cursor.position]!] === 1) {
 		cursor.position++;
 	}
 
 	return true;
 };
 
-const noteOverflow = (cursor: JsonCursor, start: number): void => {
+const recordFloatOverflow = (cursor: JsonCursor, start: number): void => {
 	const lexeme = String.fromCodePoint(...cursor.bytes.subarray(start, Math.min(cursor.position, start + 2048)));
 	if (!Number.isFinite(Number(lexeme))) {
 		cursor.overflow ??= start;
 	}
 };
 
-const skipNumber = (cursor: JsonCursor): boolean => {
+const skipJsonNumber = (cursor: JsonCursor): boolean => {
 	const {bytes} = cursor;
 	const start = cursor.position;
 	if (bytes[cursor.position] === jsonBytes.minus) {
@@ -98,7 +98,7 @@ const skipNumber = (cursor: JsonCursor): boolean => {
 		return false;
 	}
 
-	let canOverflow = cursor.position - start > longestFloat;
+	let canOverflow = cursor.position - start > maxFloatDigits;
 	if (bytes[cursor.position] === jsonBytes.dot) {
 		cursor.position++;
 		if (!skipDigits(cursor)) {
@@ -119,18 +119,18 @@ const skipNumber = (cursor: JsonCursor): boolean => {
 	}
 
 	if (canOverflow) {
-		noteOverflow(cursor, start);
+		recordFloatOverflow(cursor, start);
 	}
 
 	return true;
 };
 
-const words: ReadonlyMap<number, readonly number[]> = new Map(['true', 'false', 'null'].map(word => [word.codePointAt(0)!, [...word].map(letter => letter.codePointAt(0)!)]));
+const jsonKeywordsByFirstByte: ReadonlyMap<number, readonly number[]> = new Map(['true', 'false', 'null'].map(keyword => [keyword.codePointAt(0)!, [...keyword].map(letter => letter.codePointAt(0)!)]));
 
-const skipWord = (cursor: JsonCursor, letters: readonly number[]): boolean => {
+const skipJsonKeyword = (cursor: JsonCursor, letters: readonly number[]): boolean => {
 	for (const letter of letters) {
 		if (cursor.bytes[cursor.position] !== letter) {
-			return refuse(cursor);
+			return reportJsonSyntaxError(cursor);
 		}
 
 		cursor.position++;
@@ -140,16 +140,16 @@ const skipWord = (cursor: JsonCursor, letters: readonly number[]): boolean => {
 };
 
 /** Skips a string, a number, `true`, `false` or `null`. */
-export const skipScalar = (cursor: JsonCursor): boolean => {
+export const skipJsonScalar = (cursor: JsonCursor): boolean => {
 	const byte = cursor.bytes[cursor.position]!;
 	if (byte === jsonBytes.quote) {
-		return skipString(cursor);
+		return skipJsonString(cursor);
 	}
 
-	if (byte === jsonBytes.minus || digits[byte] === 1) {
-		return skipNumber(cursor);
+	if (byte === jsonBytes.minus || decimalDigitTable[byte] === 1) {
+		return skipJsonNumber(cursor);
 	}
 
-	const letters = words.get(byte);
-	return letters === undefined ? refuse(cursor) : skipWord(cursor, letters);
+	const letters = jsonKeywordsByFirstByte.get(byte);
+	return letters === undefined ? reportJsonSyntaxError(cursor) : skipJsonKeyword(cursor, letters);
 };

@@ -1,6 +1,6 @@
 import {Buffer} from 'node:buffer';
 
-const signatures: ReadonlyArray<readonly [readonly number[], string]> = [
+const formatSignatures: ReadonlyArray<readonly [readonly number[], string]> = [
 	[[0x1F, 0x8B], 'It looks like gzip, but its first bytes are corrupted or the rest is missing.'],
 	[[0x78, 0x01], 'It looks like zlib; Helm only supports gzip.'],
 	[[0x78, 0x9C], 'It looks like zlib; Helm only supports gzip.'],
@@ -12,7 +12,7 @@ const signatures: ReadonlyArray<readonly [readonly number[], string]> = [
 	[[0xEF, 0xBB, 0xBF], 'It begins with a byte order mark, which Helm does not skip.'],
 ];
 
-const startsWith = (bytes: Uint8Array, prefix: readonly number[]): boolean => prefix.every((byte, index) => bytes[index] === byte);
+const startsWithBytes = (bytes: Uint8Array, prefix: readonly number[]): boolean => prefix.every((byte, index) => bytes[index] === byte);
 
 /** A Tiller body is a protobuf message whose first field is the release's name. */
 const isTillerBody = (bytes: Uint8Array): boolean => {
@@ -22,15 +22,15 @@ const isTillerBody = (bytes: Uint8Array): boolean => {
 };
 
 /** Helm treats data as gzip only if something follows the three magic bytes (`decodeRelease` in Helm 3 and 4). */
-const isGzip = (bytes: Uint8Array): boolean => bytes.length > 3 && startsWith(bytes, [0x1F, 0x8B, 0x08]);
+const isGzip = (bytes: Uint8Array): boolean => bytes.length > 3 && startsWithBytes(bytes, [0x1F, 0x8B, 0x08]);
 
 /** Identifies data found where JSON was expected. Returns null if the format is not recognized. */
-export const lookAlikeOfJson = (bytes: Uint8Array): string | null => {
+export const diagnoseInvalidJson = (bytes: Uint8Array): string | null => {
 	if (isGzip(bytes)) {
 		return 'It looks like gzip, so it was probably compressed twice.';
 	}
 
-	const signature = signatures.find(([prefix]) => startsWith(bytes, prefix));
+	const signature = formatSignatures.find(([prefix]) => startsWithBytes(bytes, prefix));
 	if (signature !== undefined) {
 		return signature[1];
 	}
@@ -46,8 +46,8 @@ export const lookAlikeOfJson = (bytes: Uint8Array): string | null => {
 /**
  * Returns the likely cause of a base64 error, or null. `isOuter` selects the layer that the API adds to Secret data.
  */
-export const lookAlikeOfBase64 = (bytes: Uint8Array, offset: number, isOuter: boolean): string | null => {
-	if (startsWith(bytes, [0x1F, 0x8B])) {
+export const diagnoseInvalidBase64 = (bytes: Uint8Array, offset: number, isOuter: boolean): string | null => {
+	if (startsWithBytes(bytes, [0x1F, 0x8B])) {
 		return isOuter
 			? 'It is raw gzip with no base64 encoding.'
 			: 'It is raw gzip, so one base64 layer is missing. A Secret\'s payload is encoded twice: by Helm and by the Kubernetes API.';
@@ -70,4 +70,4 @@ export const lookAlikeOfBase64 = (bytes: Uint8Array, offset: number, isOuter: bo
 };
 
 /** Formats a byte as a quoted character if it is printable, otherwise in hexadecimal. */
-export const nameByte = (byte: number): string => byte > 0x20 && byte < 0x7F ? `'${String.fromCodePoint(byte)}'` : `0x${byte.toString(16).padStart(2, '0')}`;
+export const describeByte = (byte: number): string => byte > 0x20 && byte < 0x7F ? `'${String.fromCodePoint(byte)}'` : `0x${byte.toString(16).padStart(2, '0')}`;

@@ -1,22 +1,22 @@
 /** The one reader behind `decode` and `--from`: finds the release records and other objects in the bytes of a file. */
-import {readSections, type ObjectsFault, type OtherObject} from '../object/read-objects.ts';
-import {countLines} from '../object/split-documents.ts';
+import {parseDumpSections, type DumpParseError, type NonRecordObject} from '../object/read-objects.ts';
+import {countLineBreaks} from '../object/split-documents.ts';
 import type {StoredRecord} from '../object/stored-object.ts';
-import {fail, type Problem} from '../problem/problem.ts';
-import {bytes as formatBytes} from '../text/numbers.ts';
+import {fail, type AppError} from '../problem/problem.ts';
+import {formatBytes} from '../text/numbers.ts';
 import {readArchive, type Archive} from './archive.ts';
 import {isReleaseJson} from './bare-payload.ts';
-import {decodeBare, readBareRecords, type BareRecord} from './bare-record.ts';
+import {decodeBarePayload, readBareRecords, type BareRecord} from './bare-record.ts';
 import type {DecodeLimits} from './decode-payload.ts';
 import {gunzip} from './gunzip.ts';
 import {hasGzipMagic} from './gzip-header.ts';
-import {textOfInput} from './input-text.ts';
-import {lookAlikeOfJson} from './look-alike.ts';
-import {findSections, type Section} from './pasted-text.ts';
+import {decodeTextFile} from './input-text.ts';
+import {diagnoseInvalidJson} from './look-alike.ts';
+import {findSections, type InputSection} from './pasted-text.ts';
 
 /** Half of the longest string that Node can hold. */
 export const maxInputBytes = 256 * 1024 * 1024;
-const maxLines = 8_000_000;
+const maxInputLines = 8_000_000;
 const maxArchiveDepth = 4;
 const maxListedFiles = 20;
 
@@ -32,17 +32,17 @@ export type ParsedInput = {
 	readonly records: readonly StoredRecord[];
 	/** Payloads without their Secret. They are decoded at once, because only the body names the release. */
 	readonly bare: readonly BareRecord[];
-	readonly others: readonly OtherObject[];
+	readonly others: readonly NonRecordObject[];
 	/** Documents with syntax errors. */
-	readonly faults: ReadonlyArray<ObjectsFault & {readonly file: string}>;
+	readonly faults: ReadonlyArray<DumpParseError & {readonly file: string}>;
 	/** Exceeded limits, damaged archives, and command output that is known to contain no payload. */
-	readonly problems: readonly Problem[];
+	readonly problems: readonly AppError[];
 	/** What was stripped or skipped. */
 	readonly notes: readonly string[];
 };
 
 /** `budget` is shared by all levels of an archive, so that nesting cannot multiply the limit. */
-type Reading = {readonly name: string; readonly limits: InputLimits; readonly depth: number; readonly budget: {bytes: number}};
+type InputParseContext = {readonly name: string; readonly limits: InputLimits; readonly depth: number; readonly budget: {bytes: number}};
 
 export const saveRecordsHint = 'Save the records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.';
 
@@ -53,11 +53,11 @@ export const describeSkippedFiles = (names: readonly string[]): readonly string[
 
 export const hasContent = ({kind}: ParsedInput): boolean => kind === 'objects' || kind === 'payload';
 
-const nothing = (kind: InputKind): ParsedInput => ({kind, records: [], bare: [], others: [], faults: [], problems: [], notes: []});
+const createEmptyInput = (kind: InputKind): ParsedInput => ({kind, records: [], bare: [], others: [], faults: [], problems: [], notes: []});
 
-const reject = (message: string, hint = saveRecordsHint): ParsedInput => ({...nothing('binary'), problems: [fail('input-unreadable', message, hint).problem]});
+const rejectInput = (message: string, hint = saveRecordsHint): ParsedInput => ({...createEmptyInput('binary'), problems: [fail('input-unreadable', message, hint).problem]});
 
-const rejectTooBig = ({name, limits}: Reading): ParsedInput => reject(
+const rejectOversizedInput = ({name, limits}: InputParseContext): ParsedInput => rejectInput(
 	`${name} decompresses to more than ${formatBytes(limits.maxInputBytes ?? maxInputBytes)}, the limit for one input.`,
 	'Unpack it and open the folder with --from, or save one namespace at a time.',
 );
@@ -72,17 +72,17 @@ const outputsWithoutPayload: ReadonlyArray<readonly [command: string, pattern: R
 	['helm get metadata', /^DEPLOYED_AT: |"deployedAt":/mv],
 ];
 
-const parseText = (text: string, {name, limits}: Reading): ParsedInput => {
+const parseInputText = (text: string, {name, limits}: InputParseContext): ParsedInput => {
 	if (text.trim() === '') {
-		return nothing('empty');
+		return createEmptyInput('empty');
 	}
 
-	if (countLines(text) > maxLines) {
-		return reject(`${name} has more than ${maxLines} lines, the limit for one input.`);
+	if (countLineBreaks(text) > maxInputLines) {
+		return rejectInput(`${name} has more than ${maxInputLines} lines, the limit for one input.`);
 	}
 
 	const {sections, stripped} = findSections(text);
-	const documents: Section[] = [];
+	const documents: InputSection[] = [];
 	const bare: BareRecord[] = [];
 	for (const section of sections) {
 		const found = readBareRecords(section.text, `${name}:${section.line}`, limits);
@@ -93,17 +93,17 @@ const parseText = (text: string, {name, limits}: Reading): ParsedInput => {
 	}
 
 	// A payload that is not gzip has no recognizable prefix, so it is accepted only as the whole input.
-	const whole = sections.length === 0 ? readBareRecords(text, name, limits) : [];
-	if (whole.length > 0) {
-		return {...nothing('payload'), bare: whole};
+	const wholeInputRecords = sections.length === 0 ? readBareRecords(text, name, limits) : [];
+	if (wholeInputRecords.length > 0) {
+		return {...createEmptyInput('payload'), bare: wholeInputRecords};
 	}
 
-	const {records, others, faults} = readSections(documents, name);
+	const {records, others, faults} = parseDumpSections(documents, name);
 	const start = text.slice(0, 4096);
 	const command = records.length + bare.length + others.length > 0 ? undefined : outputsWithoutPayload.find(([, pattern]) => pattern.test(start))?.[0];
 	if (command !== undefined) {
 		const message = `${name} is the output of \`${command}\`, which does not contain the release payload.`;
-		return {...nothing('text'), problems: [fail('no-records', message, saveRecordsHint).problem]};
+		return {...createEmptyInput('text'), problems: [fail('no-records', message, saveRecordsHint).problem]};
 	}
 
 	const isEmptyList = /\bitems"?: ?\[\]/v.test(start);
@@ -115,22 +115,22 @@ const parseText = (text: string, {name, limits}: Reading): ParsedInput => {
 		records,
 		bare,
 		others,
-		faults: faults.map(fault => ({...fault, file: name})),
+		faults: faults.map(error => ({...error, file: name})),
 		problems: [],
 		notes: kind === 'text' || removed.length === 0 ? [] : [`${name}: ignored ${removed.join(', ')}.`],
 	};
 };
 
-const parseArchive = ({entries, error}: Archive, reading: Reading): ParsedInput => {
+const parseArchive = ({entries, error}: Archive, context: InputParseContext): ParsedInput => {
 	if (error === 'too-big') {
-		return rejectTooBig(reading);
+		return rejectOversizedInput(context);
 	}
 
 	const files: ParsedInput[] = [];
 	const skipped: string[] = [];
 	for (const entry of entries) {
-		const name = `${reading.name}/${entry.name}`;
-		const file = parseBytes(entry.bytes, {...reading, name, depth: reading.depth + 1});
+		const name = `${context.name}/${entry.name}`;
+		const file = parseInputBytes(entry.bytes, {...context, name, depth: context.depth + 1});
 		if (hasContent(file) || file.faults.length > 0 || file.problems.some(({code}) => code !== 'no-records')) {
 			files.push(file);
 		} else {
@@ -139,7 +139,7 @@ const parseArchive = ({entries, error}: Archive, reading: Reading): ParsedInput 
 	}
 
 	if (error === 'damaged') {
-		files.push(reject(`${reading.name} is a damaged, truncated or encrypted archive.`, 'Copy it again, or unpack it and open the folder with --from.'));
+		files.push(rejectInput(`${context.name} is a damaged, truncated or encrypted archive.`, 'Copy it again, or unpack it and open the folder with --from.'));
 	}
 
 	return {
@@ -154,9 +154,9 @@ const parseArchive = ({entries, error}: Archive, reading: Reading): ParsedInput 
 };
 
 /** Gzip is either a compressed file or the innermost layer of a payload. */
-const parseGzip = (bytes: Uint8Array, reading: Reading): ParsedInput => {
-	const {name, limits, budget, depth} = reading;
-	const asPayload = (): ParsedInput => ({...nothing('payload'), bare: [decodeBare({entry: 'gzip', bytes}, `${name}#1`, limits)]});
+const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
+	const {name, limits, budget, depth} = context;
+	const asPayload = (): ParsedInput => ({...createEmptyInput('payload'), bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, limits)]});
 	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iv.test(name);
 	let unpacked = gunzip(bytes, budget.bytes);
 	// BSD tar pads its compressed output with zeros.
@@ -167,42 +167,42 @@ const parseGzip = (bytes: Uint8Array, reading: Reading): ParsedInput => {
 	if (!unpacked.ok) {
 		if (unpacked.fault.code === 'too-big') {
 			budget.bytes = 0;
-			return isDump || depth > 0 ? rejectTooBig(reading) : {...asPayload(), problems: rejectTooBig(reading).problems};
+			return isDump || depth > 0 ? rejectOversizedInput(context) : {...asPayload(), problems: rejectOversizedInput(context).problems};
 		}
 
-		return isDump ? reject(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.') : asPayload();
+		return isDump ? rejectInput(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.') : asPayload();
 	}
 
 	budget.bytes -= unpacked.bytes.length;
-	const inner = parseBytes(unpacked.bytes, {...reading, depth: depth + 1});
+	const inner = parseInputBytes(unpacked.bytes, {...context, depth: depth + 1});
 	if (inner.kind === 'payload') {
 		return inner.bare.length === 1 && inner.notes.length === 0 && isReleaseJson(unpacked.bytes) ? asPayload() : inner;
 	}
 
-	const isOtherBinary = inner.kind === 'binary' && lookAlikeOfJson(unpacked.bytes) === null;
+	const isOtherBinary = inner.kind === 'binary' && diagnoseInvalidJson(unpacked.bytes) === null;
 	return isDump || isOtherBinary || inner.kind === 'objects' || inner.problems.length > 0 ? inner : asPayload();
 };
 
-const parseBytes = (bytes: Uint8Array, reading: Reading): ParsedInput => {
-	if (reading.depth > maxArchiveDepth) {
-		return reject(`${reading.name} is nested in more than ${maxArchiveDepth} layers of archives and compression.`, 'Unpack it first.');
+const parseInputBytes = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
+	if (context.depth > maxArchiveDepth) {
+		return rejectInput(`${context.name} is nested in more than ${maxArchiveDepth} layers of archives and compression.`, 'Unpack it first.');
 	}
 
 	if (hasGzipMagic(bytes)) {
-		return parseGzip(bytes, reading);
+		return parseGzip(bytes, context);
 	}
 
-	const archive = readArchive(bytes, reading.budget.bytes);
+	const archive = readArchive(bytes, context.budget.bytes);
 	if (archive !== null) {
 		const size = archive.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
-		reading.budget.bytes -= archive.error === 'too-big' ? reading.budget.bytes : Math.max(0, size - bytes.length);
-		return parseArchive(archive, reading);
+		context.budget.bytes -= archive.error === 'too-big' ? context.budget.bytes : Math.max(0, size - bytes.length);
+		return parseArchive(archive, context);
 	}
 
-	const text = textOfInput(bytes);
-	return text === null ? nothing('binary') : parseText(text, reading);
+	const text = decodeTextFile(bytes);
+	return text === null ? createEmptyInput('binary') : parseInputText(text, context);
 };
 
 /** Never throws. `name` appears in messages and in the origin of each record. */
 export const parseInput = (bytes: Uint8Array, name: string, limits: InputLimits): ParsedInput =>
-	parseBytes(bytes, {name, limits, depth: 0, budget: {bytes: limits.maxInputBytes ?? maxInputBytes}});
+	parseInputBytes(bytes, {name, limits, depth: 0, budget: {bytes: limits.maxInputBytes ?? maxInputBytes}});

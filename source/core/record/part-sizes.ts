@@ -1,7 +1,7 @@
-import type {ReleaseReading} from './read-release.ts';
+import type {ReleaseJsonScan} from './read-release.ts';
 
 /** Pairs the display name of each part with its path in the release JSON. */
-const partSpans: ReadonlyArray<readonly [string, string]> = [
+const releasePartPaths: ReadonlyArray<readonly [string, string]> = [
 	['manifest', 'manifest'],
 	['hooks', 'hooks'],
 	['values', 'config'],
@@ -13,9 +13,9 @@ const partSpans: ReadonlyArray<readonly [string, string]> = [
 ];
 
 /** Returns the JSON size in bytes of each part that is present. */
-export const partSizes = ({spans}: ReleaseReading): Readonly<Record<string, number>> => {
+export const measureReleaseParts = ({spans}: ReleaseJsonScan): Readonly<Record<string, number>> => {
 	const parts: Record<string, number> = {};
-	for (const [part, path] of partSpans) {
+	for (const [part, path] of releasePartPaths) {
 		const span = spans.get(path);
 		if (span !== undefined) {
 			parts[part] = span.end - span.start;

@@ -2,37 +2,37 @@
 import {stripVTControlCharacters} from 'node:util';
 import {parseJson} from './parse-json.ts';
 
-type Format = 'yaml' | 'json' | 'payload';
+type SectionFormat = 'yaml' | 'json' | 'payload';
 
 /** The output of one command, or one YAML document. `line` is its first line in the input, counted from 1. */
-export type Section = {readonly format: Format; readonly text: string; readonly line: number};
+export type InputSection = {readonly format: SectionFormat; readonly text: string; readonly line: number};
 
 /** `text` keeps its line ending. `head` is the start of the trimmed line: a payload line can be megabytes long. */
-type Line = {readonly text: string; readonly head: string; readonly indent: number; readonly number: number};
+type InputLine = {readonly text: string; readonly head: string; readonly indent: number; readonly number: number};
 
 type OpenSection = {
-	readonly format: Format;
-	readonly first: Line;
+	readonly format: SectionFormat;
+	readonly first: InputLine;
 	readonly lines: string[];
 	readonly topLevelKeys: Set<string>;
-	last: Line;
+	last: InputLine;
 	/** Lines that do not look like data. They are dropped unless the section continues after them. */
-	trailing: Line[];
+	trailing: InputLine[];
 };
 
-const yamlKey = /^["']?(?<key>[a-z][\w\-.\/]*)["']?[\t ]*:(?:\s|$)/v;
-const documentMarker = /^(?:---|\.\.\.)(?:\s|$)/v;
-const payloadStart = /^["'`]?(?:H4sI|SDRzS)[\d+\/A-Za-z]{7}/v;
-const payloadField = /^"?release"?:\s*["']?(?:H4sI|SDRzS)/v;
-const logLine = /^(?:warning:|error:|Error from server|[EIW]\d{4} \d\d:)/iv;
-const fence = /^(?:```|~~~)[\w `~]*$/v;
-const prompt = /^(?:[$%❯➜](?: |$)|PS [^>]*>|\[?[\w\-.]+@[\w\-.]+[ :][^"]*[#$%](?: |$))/v;
-const linePrefix = /^(?:\d{4}-\d\d-\d\dT[\d.:]{8,18}Z |>(?: |(?=\r?\n)))/v;
+const yamlKeyPattern = /^["']?(?<key>[a-z][\w\-.\/]*)["']?[\t ]*:(?:\s|$)/v;
+const documentMarkerPattern = /^(?:---|\.\.\.)(?:\s|$)/v;
+const payloadStartPattern = /^["'`]?(?:H4sI|SDRzS)[\d+\/A-Za-z]{7}/v;
+const payloadFieldPattern = /^"?release"?:\s*["']?(?:H4sI|SDRzS)/v;
+const logLinePattern = /^(?:warning:|error:|Error from server|[EIW]\d{4} \d\d:)/iv;
+const markdownFencePattern = /^(?:```|~~~)[\w `~]*$/v;
+const shellPromptPattern = /^(?:[$%❯➜](?: |$)|PS [^>]*>|\[?[\w\-.]+@[\w\-.]+[ :][^"]*[#$%](?: |$))/v;
+const linePrefixPattern = /^(?:\d{4}-\d\d-\d\dT[\d.:]{8,18}Z |>(?: |(?=\r?\n)))/v;
 
-const keyOf = ({head}: Line): string | undefined => yamlKey.exec(head)?.groups?.['key'];
+const getYamlKey = ({head}: InputLine): string | undefined => yamlKeyPattern.exec(head)?.groups?.['key'];
 
-const detectFormat = ({head}: Line): Format | null => {
-	if (payloadStart.test(head)) {
+const detectFormat = ({head}: InputLine): SectionFormat | null => {
+	if (payloadStartPattern.test(head)) {
 		return 'payload';
 	}
 
@@ -40,28 +40,28 @@ const detectFormat = ({head}: Line): Format | null => {
 		return 'json';
 	}
 
-	return !logLine.test(head) && (yamlKey.test(head) || documentMarker.test(head) || /^-(?: |$)/v.test(head)) ? 'yaml' : null;
+	return !logLinePattern.test(head) && (yamlKeyPattern.test(head) || documentMarkerPattern.test(head) || /^-(?: |$)/v.test(head)) ? 'yaml' : null;
 };
 
-const describeNoise = ({head}: Line): string | null => {
-	if (fence.test(head)) {
+const describeNoise = ({head}: InputLine): string | null => {
+	if (markdownFencePattern.test(head)) {
 		return 'Markdown fences';
 	}
 
-	if (logLine.test(head)) {
+	if (logLinePattern.test(head)) {
 		return 'warning or error lines';
 	}
 
-	return prompt.test(head) ? 'shell prompts' : null;
+	return shellPromptPattern.test(head) ? 'shell prompts' : null;
 };
 
-const isBlankOrComment = ({head}: Line): boolean => head === '' || head.startsWith('#');
+const isBlankOrComment = ({head}: InputLine): boolean => head === '' || head.startsWith('#');
 
-const isBase64Line = ({head}: Line): boolean => head !== '' && /^[\d+\/=A-Za-z]*["'`]?,?%?$/v.test(head);
+const isBase64Line = ({head}: InputLine): boolean => head !== '' && /^[\d+\/=A-Za-z]*["'`]?,?%?$/v.test(head);
 
 const isClosedJson = ({first, last}: OpenSection): boolean => last.indent <= first.indent && /[\]\}]%?$/v.test(last.text.trimEnd().slice(-2));
 
-const endsSection = (section: OpenSection, line: Line): boolean => {
+const endsSection = (section: OpenSection, line: InputLine): boolean => {
 	const {format, first, last, topLevelKeys: keys} = section;
 	if (format === 'payload' || (format === 'json' && isClosedJson(section))) {
 		return detectFormat(line) !== null;
@@ -71,7 +71,7 @@ const endsSection = (section: OpenSection, line: Line): boolean => {
 		return false;
 	}
 
-	if (documentMarker.test(line.head) || fence.test(line.head) || prompt.test(line.head)) {
+	if (documentMarkerPattern.test(line.head) || markdownFencePattern.test(line.head) || shellPromptPattern.test(line.head)) {
 		return true;
 	}
 
@@ -81,14 +81,14 @@ const endsSection = (section: OpenSection, line: Line): boolean => {
 	}
 
 	// A YAML parser would let the keys of an appended output replace those of the one before it.
-	const key = keyOf(line);
+	const key = getYamlKey(line);
 	const isRepeated = key !== undefined && keys.has(key) && (key === 'apiVersion' || key === [...keys][0]);
 	const isComplete = keys.has('metadata') || keys.has('items') || keys.has('manifest') || key === 'release';
 	const followsBulletList = key !== undefined && first.head.startsWith('- ');
 	return followsBulletList || (next !== 'yaml' && !last.head.endsWith('release:')) || line.indent < first.indent || (isRepeated && isComplete);
 };
 
-const isData = (section: OpenSection, line: Line): boolean => {
+const isDataLine = (section: OpenSection, line: InputLine): boolean => {
 	switch (section.format) {
 		case 'payload': {
 			const isWord = line.head.length < 16 && (section.trailing.length > 0 || section.last.head.endsWith('='));
@@ -96,7 +96,7 @@ const isData = (section: OpenSection, line: Line): boolean => {
 		}
 
 		case 'json': {
-			return line.head !== '' && !logLine.test(line.head) && (!isClosedJson(section) || /^[,\]\}]/v.test(line.head));
+			return line.head !== '' && !logLinePattern.test(line.head) && (!isClosedJson(section) || /^[,\]\}]/v.test(line.head));
 		}
 
 		case 'yaml': {
@@ -110,12 +110,12 @@ const isData = (section: OpenSection, line: Line): boolean => {
 Whether a line continues a wrapped `release:` value. An indented continuation in a ConfigMap is left alone:
 that is how kubectl prints a stored payload that contains a space, which Helm rejects.
 */
-const continuesPayload = ({last, trailing, format}: OpenSection, line: Line): boolean => payloadField.test(last.head)
+const continuesPayload = ({last, trailing, format}: OpenSection, line: InputLine): boolean => payloadFieldPattern.test(last.head)
 	&& trailing.length === 0
 	&& isBase64Line(line)
 	&& (format === 'json' || line.indent <= last.indent || last.head.includes('SDRzS'));
 
-function * readLines(input: string, stripped: Set<string>): Generator<Line> {
+function * readLines(input: string, stripped: Set<string>): Generator<InputLine> {
 	for (let start = 0, number = 1; start < input.length; number++) {
 		const end = input.indexOf('\n', start) + 1 || input.length;
 		let text = input.slice(start, end);
@@ -125,9 +125,9 @@ function * readLines(input: string, stripped: Set<string>): Generator<Line> {
 			text = stripVTControlCharacters(text);
 		}
 
-		if (linePrefix.test(text)) {
+		if (linePrefixPattern.test(text)) {
 			stripped.add('line prefixes');
-			text = text.replace(linePrefix, '');
+			text = text.replace(linePrefixPattern, '');
 		}
 
 		if (text.startsWith('\u{A0}')) {
@@ -142,15 +142,15 @@ function * readLines(input: string, stripped: Set<string>): Generator<Line> {
 	}
 }
 
-const dedent = ({format, first}: OpenSection, {text, indent}: Line): string => format === 'payload' ? text.trim() : text.slice(Math.min(indent, first.indent));
+const dedent = ({format, first}: OpenSection, {text, indent}: InputLine): string => format === 'payload' ? text.trim() : text.slice(Math.min(indent, first.indent));
 
-const noteDropped = (line: Line, stripped: Set<string>): void => {
+const recordDroppedLine = (line: InputLine, stripped: Set<string>): void => {
 	if (!isBlankOrComment(line)) {
 		stripped.add(describeNoise(line) ?? 'surrounding text');
 	}
 };
 
-const append = (section: OpenSection, line: Line, stripped: Set<string>): void => {
+const appendToSection = (section: OpenSection, line: InputLine, stripped: Set<string>): void => {
 	const {lines, first} = section;
 	if (continuesPayload(section, line)) {
 		stripped.add('line wrapping');
@@ -158,32 +158,32 @@ const append = (section: OpenSection, line: Line, stripped: Set<string>): void =
 		return;
 	}
 
-	if (line !== first && !isData(section, line)) {
+	if (line !== first && !isDataLine(section, line)) {
 		section.trailing.push(line);
 		return;
 	}
 
 	for (const skipped of section.trailing) {
-		const isLog = logLine.test(skipped.head);
+		const isLog = logLinePattern.test(skipped.head);
 		lines.push(isLog ? '\n' : dedent(section, skipped));
 		if (isLog) {
-			noteDropped(skipped, stripped);
+			recordDroppedLine(skipped, stripped);
 		}
 	}
 
 	lines.push(dedent(section, line));
 	section.trailing = [];
 	section.last = line;
-	const key = line.indent === first.indent ? keyOf(line) : undefined;
+	const key = line.indent === first.indent ? getYamlKey(line) : undefined;
 	if (key !== undefined) {
 		section.topLevelKeys.add(key);
 	}
 };
 
-const close = (section: OpenSection, stripped: Set<string>): Section => {
+const closeSection = (section: OpenSection, stripped: Set<string>): InputSection => {
 	const {format, first, lines, trailing} = section;
 	for (const line of trailing) {
-		noteDropped(line, stripped);
+		recordDroppedLine(line, stripped);
 	}
 
 	// Blank lines and lines that start with # may be the end of a block scalar.
@@ -210,31 +210,31 @@ const close = (section: OpenSection, stripped: Set<string>): Section => {
 };
 
 /** Splits text into sections of data, and names what was stripped from around them. Clean input is not changed. */
-export const findSections = (text: string): {readonly sections: readonly Section[]; readonly stripped: readonly string[]} => {
-	const sections: Section[] = [];
+export const findSections = (text: string): {readonly sections: readonly InputSection[]; readonly stripped: readonly string[]} => {
+	const sections: InputSection[] = [];
 	const stripped = new Set<string>();
 	let open: OpenSection | null = null;
 	for (const line of readLines(text, stripped)) {
 		if (open !== null && endsSection(open, line)) {
-			sections.push(close(open, stripped));
+			sections.push(closeSection(open, stripped));
 			open = null;
 		}
 
 		if (open === null) {
 			const format = detectFormat(line);
 			if (format === null) {
-				noteDropped(line, stripped);
+				recordDroppedLine(line, stripped);
 				continue;
 			}
 
 			open = {format, first: line, last: line, lines: [], topLevelKeys: new Set(), trailing: []};
 		}
 
-		append(open, line, stripped);
+		appendToSection(open, line, stripped);
 	}
 
 	if (open !== null) {
-		sections.push(close(open, stripped));
+		sections.push(closeSection(open, stripped));
 	}
 
 	return {sections, stripped: [...stripped]};

@@ -1,16 +1,16 @@
 import {Buffer} from 'node:buffer';
 import {isMapping, type Mapping} from './json-kinds.ts';
-import {parseSpan, type Span} from './json-value.ts';
-import {cutBelow, deepestShown} from './nesting.ts';
-import {readRelease, type ReleaseReading} from './read-release.ts';
+import {parseJsonSpan, type ByteSpan} from './json-value.ts';
+import {truncateToDepth, maxDisplayDepth} from './nesting.ts';
+import {scanReleaseJson, type ReleaseJsonScan} from './read-release.ts';
 import type {Hook, JsonValue, Release} from './types.ts';
 
-const stringOr = <T>(value: JsonValue | undefined, otherwise: T): string | T => typeof value === 'string' && value !== '' ? value : otherwise;
+const toStringOrFallback = <T>(value: JsonValue | undefined, fallback: T): string | T => typeof value === 'string' && value !== '' ? value : fallback;
 
-const stringsOf = (value: JsonValue | undefined): readonly string[] => Array.isArray(value) ? value.filter(item => typeof item === 'string') : [];
+const toStringList = (value: JsonValue | undefined): readonly string[] => Array.isArray(value) ? value.filter(item => typeof item === 'string') : [];
 
 /** Prefers an exact match and falls back to a case-insensitive one. */
-const pick = (object: Mapping, name: string): JsonValue | undefined => {
+const getFieldIgnoringCase = (object: Mapping, name: string): JsonValue | undefined => {
 	if (Object.hasOwn(object, name)) {
 		return object[name];
 	}
@@ -24,27 +24,27 @@ const toHook = (value: JsonValue): Hook | null => {
 		return null;
 	}
 
-	const lastRun = pick(value, 'last_run');
+	const lastRun = getFieldIgnoringCase(value, 'last_run');
 	const run = isMapping(lastRun) ? lastRun : {};
-	const weight = pick(value, 'weight');
+	const weight = getFieldIgnoringCase(value, 'weight');
 	return {
-		name: stringOr(pick(value, 'name'), ''),
-		kind: stringOr(pick(value, 'kind'), ''),
-		path: stringOr(pick(value, 'path'), ''),
-		manifest: stringOr(pick(value, 'manifest'), ''),
-		events: stringsOf(pick(value, 'events')),
+		name: toStringOrFallback(getFieldIgnoringCase(value, 'name'), ''),
+		kind: toStringOrFallback(getFieldIgnoringCase(value, 'kind'), ''),
+		path: toStringOrFallback(getFieldIgnoringCase(value, 'path'), ''),
+		manifest: toStringOrFallback(getFieldIgnoringCase(value, 'manifest'), ''),
+		events: toStringList(getFieldIgnoringCase(value, 'events')),
 		weight: typeof weight === 'number' ? weight : 0,
-		deletePolicies: stringsOf(pick(value, 'delete_policies')),
+		deletePolicies: toStringList(getFieldIgnoringCase(value, 'delete_policies')),
 		lastRun: {
-			startedAt: stringOr(pick(run, 'started_at'), null),
-			completedAt: stringOr(pick(run, 'completed_at'), null),
-			phase: stringOr(pick(run, 'phase'), ''),
+			startedAt: toStringOrFallback(getFieldIgnoringCase(run, 'started_at'), null),
+			completedAt: toStringOrFallback(getFieldIgnoringCase(run, 'completed_at'), null),
+			phase: toStringOrFallback(getFieldIgnoringCase(run, 'phase'), ''),
 		},
 	};
 };
 
 /** Fields for which the last duplicate key replaces earlier ones instead of merging with them. */
-const plainPaths = [
+const unmergedFieldPaths = [
 	'name',
 	'namespace',
 	'version',
@@ -63,7 +63,7 @@ const plainPaths = [
 	'hooks',
 ] as const;
 
-type PlainPath = (typeof plainPaths)[number];
+type UnmergedFieldPath = (typeof unmergedFieldPaths)[number];
 
 /**
  * Builds a release from JSON scanned by `scanReleaseJson`. Returns null unless it is an object or `null`, which Go
@@ -71,70 +71,70 @@ type PlainPath = (typeof plainPaths)[number];
  * Fields of the wrong type are treated as missing so that the rest can still be displayed. Times are kept as written;
  * an empty time is Go's zero time and becomes null.
  */
-export function toRelease(bytes: Uint8Array, json: string, reading: ReleaseReading): Release | null {
-	if (reading.syntax !== null || !['object', 'null'].includes(reading.top)) {
+export function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Release | null {
+	if (scan.syntax !== null || !['object', 'null'].includes(scan.top)) {
 		return null;
 	}
 
-	function parse(span: Span): JsonValue {
-		const value = parseSpan(bytes, span);
-		return reading.depth > deepestShown ? cutBelow(value, deepestShown) : value;
+	function parse(span: ByteSpan): JsonValue {
+		const value = parseJsonSpan(bytes, span);
+		return scan.depth > maxDisplayDepth ? truncateToDepth(value, maxDisplayDepth) : value;
 	}
 
 	const values = new Map<string, JsonValue>();
-	for (const path of plainPaths) {
-		const span = reading.spans.get(path);
+	for (const path of unmergedFieldPaths) {
+		const span = scan.spans.get(path);
 		if (span !== undefined) {
 			values.set(path, parse(span));
 		}
 	}
 
-	const textOf = (path: PlainPath): string | null => stringOr(values.get(path), null);
-	const numberOf = (path: PlainPath): number | null => {
+	const readStringField = (path: UnmergedFieldPath): string | null => toStringOrFallback(values.get(path), null);
+	const readNumberField = (path: UnmergedFieldPath): number | null => {
 		const value = values.get(path);
 		return typeof value === 'number' && value !== 0 ? value : null;
 	};
 
-	function objectOf(path: string): Mapping {
-		const last = reading.spans.get(path);
-		const found: Mapping[] = [];
-		for (const span of [...reading.earlier.get(path) ?? [], ...last === undefined ? [] : [last]]) {
+	function readMergedMapField(path: string): Mapping {
+		const last = scan.spans.get(path);
+		const mappings: Mapping[] = [];
+		for (const span of [...scan.earlier.get(path) ?? [], ...last === undefined ? [] : [last]]) {
 			const value = parse(span);
 			if (isMapping(value)) {
-				found.push(value);
+				mappings.push(value);
 			}
 		}
 
-		return found.length === 1 ? found[0]! : Object.fromEntries(found.flatMap(value => Object.entries(value)));
+		return mappings.length === 1 ? mappings[0]! : Object.fromEntries(mappings.flatMap(value => Object.entries(value)));
 	}
 
-	const info = reading.spans.get('info');
+	const info = scan.spans.get('info');
 	const hooks = values.get('hooks');
 	return {
-		name: textOf('name'),
-		namespace: textOf('namespace'),
-		version: numberOf('version'),
-		status: textOf('info.status'),
-		description: textOf('info.description'),
-		firstDeployed: textOf('info.first_deployed'),
-		lastDeployed: textOf('info.last_deployed'),
-		deleted: textOf('info.deleted'),
-		rollbackRevision: numberOf('info.rollback_revision'),
-		applyMethod: textOf('apply_method'),
+		name: readStringField('name'),
+		namespace: readStringField('namespace'),
+		version: readNumberField('version'),
+		status: readStringField('info.status'),
+		description: readStringField('info.description'),
+		firstDeployed: readStringField('info.first_deployed'),
+		lastDeployed: readStringField('info.last_deployed'),
+		deleted: readStringField('info.deleted'),
+		rollbackRevision: readNumberField('info.rollback_revision'),
+		applyMethod: readStringField('apply_method'),
 		hasInfo: info !== undefined && bytes[info.start] === 0x7B,
-		sequenced: reading.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())),
-		chart: {name: textOf('chart.metadata.name'), version: textOf('chart.metadata.version'), appVersion: textOf('chart.metadata.appVersion')},
-		manifest: textOf('manifest') ?? '',
-		notes: textOf('info.notes'),
+		sequenced: scan.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())),
+		chart: {name: readStringField('chart.metadata.name'), version: readStringField('chart.metadata.version'), appVersion: readStringField('chart.metadata.appVersion')},
+		manifest: readStringField('manifest') ?? '',
+		notes: readStringField('info.notes'),
 		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
-		config: objectOf('config'),
-		chartValues: objectOf('chart.values'),
+		config: readMergedMapField('config'),
+		chartValues: readMergedMapField('chart.values'),
 		json,
 	};
 }
 
 /** Returns null if the text is not a JSON object. */
-export const releaseFromJson = (json: string): Release | null => {
+export const parseReleaseJson = (json: string): Release | null => {
 	const bytes = Buffer.from(json);
-	return toRelease(bytes, json, readRelease(bytes));
+	return toRelease(bytes, json, scanReleaseJson(bytes));
 };

@@ -9,101 +9,101 @@
  * `bytes` is a base64 string, `time` is RFC 3339, `time-or-empty` also accepts `""`, and `nothing` accepts only null.
  * Helm 4 decodes a `throughMap` struct into an untyped map first, so even numbers under unknown keys must fit a float.
  */
-export type Shape =
+export type GoType =
 	| {readonly kind: 'any' | 'string' | 'integer' | 'byte' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'}
-	| {readonly kind: 'list' | 'map'; readonly of: Shape}
-	| {readonly kind: 'struct'; readonly fields: ReadonlyMap<string, Field>; readonly throughMap: boolean};
+	| {readonly kind: 'list' | 'map'; readonly of: GoType}
+	| {readonly kind: 'struct'; readonly fields: ReadonlyMap<string, GoStructField>; readonly throughMap: boolean};
 
 /** `name` is the JSON key that Helm writes. `since` is the first Helm major version that defines the field. */
-type Field = {readonly name: string; readonly shape: Shape; readonly since: 3 | 4};
+type GoStructField = {readonly name: string; readonly shape: GoType; readonly since: 3 | 4};
 
-const scalar = (kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'): Shape => ({kind});
-const any = scalar('any');
-const string = scalar('string');
-const integer = scalar('integer');
-const boolean = scalar('boolean');
-const bytes = scalar('bytes');
-const time = scalar('time');
-const timeOrEmpty = scalar('time-or-empty');
-const listOf = (of: Shape): Shape => ({kind: 'list', of});
-const mapOf = (of: Shape): Shape => ({kind: 'map', of});
+const defineGoScalar = (kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'): GoType => ({kind});
+const goAny = defineGoScalar('any');
+const goString = defineGoScalar('string');
+const goInt = defineGoScalar('integer');
+const goBool = defineGoScalar('boolean');
+const goBytes = defineGoScalar('bytes');
+const goTime = defineGoScalar('time');
+const goTimeOrEmpty = defineGoScalar('time-or-empty');
+const defineGoSlice = (elementType: GoType): GoType => ({kind: 'list', of: elementType});
+const defineGoMap = (elementType: GoType): GoType => ({kind: 'map', of: elementType});
 
 /** Go matches keys with Unicode case folding, which also maps the long s to `s` and the Kelvin sign to `k`. */
-export const foldKey = (key: string): string => key.replaceAll('\u{17F}', 's').replaceAll('\u{212A}', 'k').replaceAll(/[A-Z]+/gv, letters => letters.toLowerCase());
+export const foldKeyCase = (key: string): string => key.replaceAll('\u{17F}', 's').replaceAll('\u{212A}', 'k').replaceAll(/[A-Z]+/gv, letters => letters.toLowerCase());
 
-const struct = (shared: Readonly<Record<string, Shape>>, onlyHelm4: Readonly<Record<string, Shape>> = {}, throughMap = false): Shape => {
-	const fields = new Map<string, Field>();
-	for (const [since, shapes] of [[3, shared], [4, onlyHelm4]] as const) {
-		for (const [name, shape] of Object.entries(shapes)) {
-			fields.set(foldKey(name), {name, shape, since});
+const defineGoStruct = (shared: Readonly<Record<string, GoType>>, onlyHelm4: Readonly<Record<string, GoType>> = {}, throughMap = false): GoType => {
+	const fields = new Map<string, GoStructField>();
+	for (const [since, fieldTypes] of [[3, shared], [4, onlyHelm4]] as const) {
+		for (const [name, shape] of Object.entries(fieldTypes)) {
+			fields.set(foldKeyCase(name), {name, shape, since});
 		}
 	}
 
 	return {kind: 'struct', fields, throughMap};
 };
 
-const file = struct({name: string, data: bytes}, {modtime: time});
+const chartFileStruct = defineGoStruct({name: goString, data: goBytes}, {modtime: goTime});
 
-const dependency = struct({
-	name: string, version: string, repository: string, condition: string, tags: listOf(string), enabled: boolean, 'import-values': listOf(any), alias: string,
+const chartDependencyStruct = defineGoStruct({
+	name: goString, version: goString, repository: goString, condition: goString, tags: defineGoSlice(goString), enabled: goBool, 'import-values': defineGoSlice(goAny), alias: goString,
 });
 
-const metadata = struct({
-	name: string,
-	home: string,
-	sources: listOf(string),
-	version: string,
-	description: string,
-	keywords: listOf(string),
-	maintainers: listOf(struct({name: string, email: string, url: string})),
-	icon: string,
-	apiVersion: string,
-	condition: string,
-	tags: string,
-	appVersion: string,
-	deprecated: boolean,
-	annotations: mapOf(string),
-	kubeVersion: string,
-	dependencies: listOf(dependency),
-	type: string,
+const chartMetadataStruct = defineGoStruct({
+	name: goString,
+	home: goString,
+	sources: defineGoSlice(goString),
+	version: goString,
+	description: goString,
+	keywords: defineGoSlice(goString),
+	maintainers: defineGoSlice(defineGoStruct({name: goString, email: goString, url: goString})),
+	icon: goString,
+	apiVersion: goString,
+	condition: goString,
+	tags: goString,
+	appVersion: goString,
+	deprecated: goBool,
+	annotations: defineGoMap(goString),
+	kubeVersion: goString,
+	dependencies: defineGoSlice(chartDependencyStruct),
+	type: goString,
 });
 
-const chart = struct({
-	metadata,
-	lock: struct({generated: time, digest: string, dependencies: listOf(dependency)}),
-	templates: listOf(file),
-	values: mapOf(any),
-	schema: bytes,
-	files: listOf(file),
-}, {schemamodtime: time, modtime: time});
+const chartStruct = defineGoStruct({
+	metadata: chartMetadataStruct,
+	lock: defineGoStruct({generated: goTime, digest: goString, dependencies: defineGoSlice(chartDependencyStruct)}),
+	templates: defineGoSlice(chartFileStruct),
+	values: defineGoMap(goAny),
+	schema: goBytes,
+	files: defineGoSlice(chartFileStruct),
+}, {schemamodtime: goTime, modtime: goTime});
 
 /** The elements are a Go interface type, which only null can be decoded into. */
-const listOfNothing = listOf(scalar('nothing'));
+const goInterfaceSlice = defineGoSlice(defineGoScalar('nothing'));
 
-const info = struct({
-	first_deployed: timeOrEmpty,
-	last_deployed: timeOrEmpty,
-	deleted: timeOrEmpty,
-	description: string,
-	status: string,
-	notes: string,
-	resources: mapOf(listOfNothing),
-}, {rollback_revision: integer}, true);
+const releaseInfoStruct = defineGoStruct({
+	first_deployed: goTimeOrEmpty,
+	last_deployed: goTimeOrEmpty,
+	deleted: goTimeOrEmpty,
+	description: goString,
+	status: goString,
+	notes: goString,
+	resources: defineGoMap(goInterfaceSlice),
+}, {rollback_revision: goInt}, true);
 
-const lastRun = struct({started_at: timeOrEmpty, completed_at: timeOrEmpty, phase: string}, {}, true);
+const hookExecutionStruct = defineGoStruct({started_at: goTimeOrEmpty, completed_at: goTimeOrEmpty, phase: goString}, {}, true);
 
-const hook = struct({
-	name: string,
-	kind: string,
-	path: string,
-	manifest: string,
-	events: listOf(string),
-	last_run: lastRun,
-	weight: integer,
-	delete_policies: listOf(string),
-	output_log_policies: listOf(string),
+const hookStruct = defineGoStruct({
+	name: goString,
+	kind: goString,
+	path: goString,
+	manifest: goString,
+	events: defineGoSlice(goString),
+	last_run: hookExecutionStruct,
+	weight: goInt,
+	delete_policies: defineGoSlice(goString),
+	output_log_policies: defineGoSlice(goString),
 });
 
-export const releaseShape = struct({
-	name: string, info, chart, config: mapOf(any), manifest: string, hooks: listOf(hook), version: integer, namespace: string,
-}, {apply_method: string});
+export const releaseStruct = defineGoStruct({
+	name: goString, info: releaseInfoStruct, chart: chartStruct, config: defineGoMap(goAny), manifest: goString, hooks: defineGoSlice(hookStruct), version: goInt, namespace: goString,
+}, {apply_method: goString});

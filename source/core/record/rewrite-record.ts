@@ -5,7 +5,7 @@ import {rewriteJson, type JsonChange} from './rewrite-json.ts';
 
 export type RecordChanges = {readonly body: readonly JsonChange[]; readonly labels: Readonly<Record<string, string>>};
 
-type RewrittenRecord =
+type RewriteRecordResult =
 	/** The payload as the API returns it, and the complete set of labels. */
 	| {readonly ok: true; readonly payload: string; readonly labels: Readonly<Record<string, string>>}
 	/** The size of a payload that exceeds the API server's limit. */
@@ -16,7 +16,7 @@ type RewrittenRecord =
  * Helm reads a pending status from the body but finds the deployed revision by label, so both must change together
  * (verified on 3.22.0 and 4.3.1).
  */
-export const rewriteRecord = ({object, json}: Pick<StoredRecord, 'object'> & {readonly json: string}, {body, labels}: RecordChanges): RewrittenRecord => {
+export const rewriteRecord = ({object, json}: Pick<StoredRecord, 'object'> & {readonly json: string}, {body, labels}: RecordChanges): RewriteRecordResult => {
 	const encoded = encodeRelease(rewriteJson(json, body));
 	return encoded.ok
 		? {

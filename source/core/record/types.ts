@@ -1,12 +1,12 @@
-import type {Driver} from '../object/stored-object.ts';
+import type {StorageDriver} from '../object/stored-object.ts';
 
 /** A parsed JSON value. Parsing loses precision above 2^53 and reorders integer-like keys. */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | {readonly [key: string]: JsonValue};
 
 /** The encoding layers of a stored release record, outermost first. */
-export type Layer = 'object' | 'outer-base64' | 'base64' | 'gzip' | 'json' | 'release';
+export type EncodingLayer = 'object' | 'outer-base64' | 'base64' | 'gzip' | 'json' | 'release';
 
-export type FaultCode =
+export type DecodeErrorCode =
 	| 'bad-object' // The document names a record but is not valid YAML or JSON
 	| 'no-payload' // The `release` key is missing
 	| 'empty-payload'
@@ -29,21 +29,21 @@ export type FaultCode =
 	| 'bad-field'; // A release field has a type that Go's decoder rejects
 
 /** What Helm does when it encounters the record. */
-export type HelmReaction = 'skips' | 'panics' | 'refuses' | 'reads';
+export type HelmDecodeBehavior = 'skips' | 'panics' | 'refuses' | 'reads';
 
-export type Fault = {
-	readonly code: FaultCode;
+export type DecodeError = {
+	readonly code: DecodeErrorCode;
 	readonly message: string;
-	readonly layer: Layer;
+	readonly layer: EncodingLayer;
 	/** The byte offset in the layer's input, or null if the error has no single position. */
 	readonly offset: number | null;
-	readonly helm: HelmReaction;
+	readonly helm: HelmDecodeBehavior;
 	readonly hint: string;
 };
 
 /** The result of decoding one layer. `bytes` is the decoded size, or null if decoding failed. */
 export type LayerReport = {
-	readonly layer: Layer;
+	readonly layer: EncodingLayer;
 	readonly ok: boolean;
 	readonly bytes: number | null;
 };
@@ -100,7 +100,7 @@ export type Release = {
 };
 
 /** All sizes are in bytes. */
-export type Sizes = {
+export type RecordSizes = {
 	/** The size of base64(gzip), which counts against the API server's limit of 1,048,576 bytes. */
 	readonly payload: number | null;
 	readonly json: number | null;
@@ -109,7 +109,7 @@ export type Sizes = {
 };
 
 /** A field that differs between a record's body, its labels and its object metadata. */
-export type Mismatch = {
+export type RecordMismatch = {
 	readonly field: 'name' | 'namespace' | 'status' | 'version';
 	readonly body: string | null;
 	readonly label: string | null;
@@ -118,7 +118,7 @@ export type Mismatch = {
 };
 
 /** Read from the labels and object name of a Helm 2 (Tiller) record. The protobuf body is not decoded. */
-export type Helm2Facts = {
+export type Helm2Metadata = {
 	readonly name: string | null;
 	readonly version: number | null;
 	readonly status: string | null;
@@ -127,16 +127,16 @@ export type Helm2Facts = {
 /** Everything that could be decoded from a record. `fault` is the decode error, if any. */
 export type DecodedRecord = {
 	readonly object: {readonly kind: 'Secret' | 'ConfigMap' | null; readonly namespace: string | null; readonly name: string | null};
-	readonly driver: Driver | null;
+	readonly driver: StorageDriver | null;
 	/**
 	 * Whether Helm can decode the record. Can be true despite an error, such as missing `info` (`helm list` panics).
 	 */
 	readonly ok: boolean;
 	readonly release: Release | null;
 	readonly layers: readonly LayerReport[];
-	readonly sizes: Sizes;
-	readonly mismatches: readonly Mismatch[];
-	readonly fault: Fault | null;
+	readonly sizes: RecordSizes;
+	readonly mismatches: readonly RecordMismatch[];
+	readonly fault: DecodeError | null;
 	/** Set for a Helm 2 record, which is not treated as an error. */
-	readonly helm2: Helm2Facts | null;
+	readonly helm2: Helm2Metadata | null;
 };

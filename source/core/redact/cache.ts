@@ -2,33 +2,33 @@
  * Memoizes recent results of a pure string function. The UI redraws the same lines, and revisions share most of their
  * documents.
  */
-type Cache = {
-	readonly get: (text: string, make: (text: string) => string) => string;
+type StringCache = {
+	readonly get: (text: string, compute: (text: string) => string) => string;
 	readonly clear: () => void;
 };
 
 /** Keeps at most twice `count` results, and skips inputs of more than `longest` UTF-16 code units. */
-export const createCache = ({count, longest}: {readonly count: number; readonly longest: number}): Cache => {
-	let young = new Map<string, string>();
-	let old = new Map<string, string>();
+export const createStringCache = ({count, longest}: {readonly count: number; readonly longest: number}): StringCache => {
+	let currentGeneration = new Map<string, string>();
+	let previousGeneration = new Map<string, string>();
 	return {
-		get(text, make) {
-			const result = young.get(text) ?? old.get(text) ?? make(text);
-			if (text.length > longest || young.has(text)) {
+		get(text, compute) {
+			const result = currentGeneration.get(text) ?? previousGeneration.get(text) ?? compute(text);
+			if (text.length > longest || currentGeneration.has(text)) {
 				return result;
 			}
 
-			if (young.size >= count) {
-				old = young;
-				young = new Map();
+			if (currentGeneration.size >= count) {
+				previousGeneration = currentGeneration;
+				currentGeneration = new Map();
 			}
 
-			young.set(text, result);
+			currentGeneration.set(text, result);
 			return result;
 		},
 		clear() {
-			young.clear();
-			old.clear();
+			currentGeneration.clear();
+			previousGeneration.clear();
 		},
 	};
 };

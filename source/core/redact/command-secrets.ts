@@ -1,10 +1,10 @@
-import {isHidden} from './hide-value.ts';
-import type {Span} from './spans.ts';
+import {shouldMaskValue} from './hide-value.ts';
+import type {SecretSpan} from './spans.ts';
 
 /** `pattern` matches the password itself, and runs only if the text contains one of the `hints`. */
-type Way = {readonly hints: readonly string[]; readonly pattern: RegExp};
+type PasswordSyntax = {readonly hints: readonly string[]; readonly pattern: RegExp};
 
-const ways: readonly Way[] = [
+const passwordSyntaxes: readonly PasswordSyntax[] = [
 	{hints: [' -u', ' --user', ' --proxy-user', '\t-u'], pattern: /(?<=\s(?:-u|--user|--proxy-user)[ =]["']?[\w\-.@]{1,64}:)[^\s"'@]{1,128}/gv},
 	{hints: ['mysql', 'mariadb', 'mongo', 'sqlcmd'], pattern: /(?<=\b(?:mysql|mariadb|mongo|sqlcmd)\w{0,20}\b[^\n;\|]{0,200}\s-[Pp] ?["']?)(?![\s"$'\-])[^\s"']{3,128}/gv},
 	{hints: ['redis-cli'], pattern: /(?<=\bredis-cli\b[^\n;\|]{0,200}\s-a ["']?)(?![\s"$'\-])[^\s"']{3,128}/gv},
@@ -18,21 +18,21 @@ const ways: readonly Way[] = [
 	{hints: ['requirepass', 'masterauth', 'auth_pass', 'auth-pass', 'primaryauth'], pattern: /(?<=^[\t ]{0,80}(?:requirepass|masterauth|auth_pass|primaryauth|sentinel auth-pass \S{1,100})[\t ]{1,20}["']?)[^\s"']{1,200}/gmv},
 ];
 
-const anyHint = /-u|--user|mysql|mariadb|mongo|sqlcmd|redis-cli|sshpass|login|password-stdin|htpasswd|password '|identified by|set[\t ]+\$|requirepass|masterauth|auth.pass|primaryauth|-proxy-user/iv;
+const passwordHintPattern = /-u|--user|mysql|mariadb|mongo|sqlcmd|redis-cli|sshpass|login|password-stdin|htpasswd|password '|identified by|set[\t ]+\$|requirepass|masterauth|auth.pass|primaryauth|-proxy-user/iv;
 
 /**
  * Finds passwords that are identified only by their position in a command or config file (curl, database clients,
  * netrc, nginx, Redis).
  */
-export const findOnCommands = (text: string): Span[] => {
-	const spans: Span[] = [];
-	if (!anyHint.test(text)) {
+export const findCommandPasswords = (text: string): SecretSpan[] => {
+	const spans: SecretSpan[] = [];
+	if (!passwordHintPattern.test(text)) {
 		return spans;
 	}
 
-	for (const {hints, pattern} of ways) {
+	for (const {hints, pattern} of passwordSyntaxes) {
 		for (const {0: secret, index} of hints.some(hint => text.includes(hint)) ? text.matchAll(pattern) : []) {
-			if (isHidden('secret', secret, () => false)) {
+			if (shouldMaskValue('secret', secret, () => false)) {
 				spans.push({start: index, end: index + secret.length, secret});
 			}
 		}

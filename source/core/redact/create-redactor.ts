@@ -1,33 +1,33 @@
 import {createHash} from 'node:crypto';
 import type {JsonValue, Release} from '../record/types.ts';
-import {stripControl} from '../text/sanitise.ts';
-import type {Shown} from '../text/shown.ts';
-import {createCache} from './cache.ts';
-import {collect, type Lesson} from './collect.ts';
-import {documentsOf} from './documents.ts';
-import {createFingerprints, type FingerprintKey} from './fingerprint.ts';
-import {secretsInSecret} from './inner-secrets.ts';
-import {createInner} from './inner.ts';
-import {treeOfJson} from './json-tree.ts';
-import {createKeptNames} from './kept-names.ts';
-import {createKnownValues} from './known-values.ts';
+import {stripControlCharacters} from '../text/sanitise.ts';
+import type {SafeText} from '../text/shown.ts';
+import {createStringCache} from './cache.ts';
+import {collectSecretsAndNames, type SecretsAndNames} from './collect.ts';
+import {splitAtDocumentMarkers} from './documents.ts';
+import {createFingerprinter, type FingerprintKey} from './fingerprint.ts';
+import {extractNestedSecrets} from './inner-secrets.ts';
+import {createRedactionEngine} from './inner.ts';
+import {buildJsonTree} from './json-tree.ts';
+import {createNameAllowlist} from './kept-names.ts';
+import {createSecretIndex} from './known-values.ts';
 import {fingerprintPattern} from './plain-values.ts';
 import type {Redactor, RedactorUpdate} from './redactor.ts';
 import {findSecretOnlyValues} from './secret-only-values.ts';
-import {readYaml} from './yaml-tree.ts';
+import {parseYamlTree} from './yaml-tree.ts';
 
 /** Identifies documents that were already scanned, since revisions of a release are mostly identical. */
-const digestOf = (text: string): string => createHash('sha1').update(text).digest('base64');
+const hashDocument = (text: string): string => createHash('sha1').update(text).digest('base64');
 
-const valueAtPath = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
+const toPathValueKey = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
 
 /**
  * `key` is the session's random fingerprint key, at least 16 bytes. Tests and the demo pass a fixed key to keep
  * fingerprints stable.
  */
 export const createRedactor = (key: FingerprintKey): Redactor => {
-	const known = createKnownValues();
-	const kept = createKeptNames();
+	const knownSecrets = createSecretIndex();
+	const allowedNames = createNameAllowlist();
 	let resolvedKey: Uint8Array | undefined;
 	const getKey = (): Uint8Array => {
 		resolvedKey ??= typeof key === 'function' ? key() : key;
@@ -36,16 +36,16 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 
 	const unsynced: RedactorUpdate[] = [];
 	// Fingerprints are synced too, because their length depends on earlier collisions.
-	const fingerprints = createFingerprints(getKey, secret => {
+	const fingerprints = createFingerprinter(getKey, secret => {
 		unsynced.push(['fingerprint', secret]);
 	});
-	const fingerprint = (secret: string): string => fingerprints(known.canonical(secret));
-	const shown = createCache({count: 4000, longest: 4096});
-	const documents = createCache({count: 500, longest: 4_000_000});
+	const fingerprint = (secret: string): string => fingerprints(knownSecrets.canonical(secret));
+	const textCache = createStringCache({count: 4000, longest: 4096});
+	const documentCache = createStringCache({count: 500, longest: 4_000_000});
 	/** Redacted JSON, keyed by the original value and its path. */
-	let values = new WeakMap<object, Map<string, JsonValue>>();
-	const seen = new Set<string>();
-	const met = new WeakSet<object>();
+	let jsonCache = new WeakMap<object, Map<string, JsonValue>>();
+	const scannedDigests = new Set<string>();
+	const scannedObjects = new WeakSet<object>();
 
 	/** Clears the caches, because a new secret or name can change earlier results. */
 	const recordUpdate = (update: RedactorUpdate, isNew: boolean): void => {
@@ -54,77 +54,77 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 
 		unsynced.push(update);
-		shown.clear();
-		documents.clear();
-		values = new WeakMap();
+		textCache.clear();
+		documentCache.clear();
+		jsonCache = new WeakMap();
 	};
 
-	const vouched = new Set<string>();
-	const vouch = (text: string): void => {
-		recordUpdate(['harmless', text], vouched.size !== vouched.add(text).size);
+	const harmlessValues = new Set<string>();
+	const markHarmless = (text: string): void => {
+		recordUpdate(['harmless', text], harmlessValues.size !== harmlessValues.add(text).size);
 	};
 
 	/** Values that are rendered only into Secrets, keyed by `toPathValueKey`. */
 	const secretOnly = new Set<string>();
-	const isSecretOnly = (path: readonly string[], text: string): boolean => secretOnly.size > 0 && secretOnly.has(valueAtPath(path, text));
+	const isSecretOnly = (path: readonly string[], text: string): boolean => secretOnly.size > 0 && secretOnly.has(toPathValueKey(path, text));
 	const addSecretOnly = (entry: string): void => {
 		recordUpdate(['secretOnly', entry], secretOnly.size !== secretOnly.add(entry).size);
 	};
 
-	const inner = createInner({known, kept, isSecretOnly, isVouched: text => vouched.has(text), vouch}, fingerprint);
+	const engine = createRedactionEngine({known: knownSecrets, kept: allowedNames, isSecretOnly, isKnownHarmless: text => harmlessValues.has(text), markHarmless}, fingerprint);
 
 	const keep = (name: string): void => {
-		recordUpdate(['name', name], kept.add(name));
+		recordUpdate(['name', name], allowedNames.add(name));
 	};
 
-	const remember = (secret: string): void => {
-		recordUpdate(['secret', secret], !fingerprintPattern.test(secret) && known.add(secret));
+	const addSecret = (secret: string): void => {
+		recordUpdate(['secret', secret], !fingerprintPattern.test(secret) && knownSecrets.add(secret));
 	};
 
 	const learn = (value: string): void => {
-		for (const secret of [value, ...secretsInSecret(value)]) {
-			remember(secret);
+		for (const secret of [value, ...extractNestedSecrets(value)]) {
+			addSecret(secret);
 		}
 	};
 
-	function take({secrets, names}: Lesson): void {
+	function addSecretsAndNames({secrets, names}: SecretsAndNames): void {
 		for (const name of names) {
 			keep(name);
 		}
 
 		for (const secret of secrets) {
-			remember(secret);
+			addSecret(secret);
 		}
 	}
 
 	function learnDocument(document: string): void {
-		const {documents: trees} = readYaml(document);
+		const {documents: trees} = parseYamlTree(document);
 		for (const tree of trees) {
-			take(collect(tree, kept.has));
+			addSecretsAndNames(collectSecretsAndNames(tree, allowedNames.has));
 		}
 	}
 
 	function learnYaml(text: string): void {
-		for (const document of documentsOf(text)) {
-			const digest = digestOf(document);
-			if (seen.has(digest)) {
+		for (const document of splitAtDocumentMarkers(text)) {
+			const digest = hashDocument(document);
+			if (scannedDigests.has(digest)) {
 				continue;
 			}
 
 			learnDocument(document);
-			seen.add(digest);
+			scannedDigests.add(digest);
 		}
 	}
 
 	function learnJson(value: JsonValue): void {
 		const part = typeof value === 'object' ? value : null;
-		if (part !== null && met.has(part)) {
+		if (part !== null && scannedObjects.has(part)) {
 			return;
 		}
 
-		take(collect(treeOfJson(value), kept.has));
+		addSecretsAndNames(collectSecretsAndNames(buildJsonTree(value), allowedNames.has));
 		if (part !== null) {
-			met.add(part);
+			scannedObjects.add(part);
 		}
 	}
 
@@ -144,36 +144,36 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		learnJson(release.config);
 		learnJson(release.chartValues);
 		for (const {path, text, isDistinctive} of findSecretOnlyValues(release)) {
-			addSecretOnly(valueAtPath(path, text));
+			addSecretOnly(toPathValueKey(path, text));
 			if (isDistinctive) {
-				remember(text);
+				addSecret(text);
 			}
 		}
 	}
 
-	function yamlOf(text: string): string {
+	function redactYamlCached(text: string): string {
 		let redacted = '';
-		for (const document of documentsOf(text)) {
-			redacted += documents.get(document, inner.yaml);
+		for (const document of splitAtDocumentMarkers(text)) {
+			redacted += documentCache.get(document, engine.yaml);
 		}
 
 		return redacted;
 	}
 
-	function jsonOf(value: JsonValue, path: readonly string[]): JsonValue {
+	function redactJsonCached(value: JsonValue, path: readonly string[]): JsonValue {
 		if (typeof value !== 'object' || value === null) {
-			return inner.json(value, path);
+			return engine.json(value, path);
 		}
 
-		const at = path.join('\n');
-		const before = values.get(value)?.get(at);
-		if (before !== undefined) {
-			return before;
+		const pathKey = path.join('\n');
+		const cached = jsonCache.get(value)?.get(pathKey);
+		if (cached !== undefined) {
+			return cached;
 		}
 
-		const made = inner.json(value, path);
-		values.set(value, (values.get(value) ?? new Map<string, JsonValue>()).set(at, made));
-		return made;
+		const result = engine.json(value, path);
+		jsonCache.set(value, (jsonCache.get(value) ?? new Map<string, JsonValue>()).set(pathKey, result));
+		return result;
 	}
 
 	return {
@@ -181,15 +181,15 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		learnJson,
 		learn,
 		keep,
-		text: text => shown.get(text, raw => inner.text(stripControl(raw))) as Shown,
-		yaml: yamlOf,
-		json: (value, path = []) => jsonOf(value, path),
+		text: text => textCache.get(text, raw => engine.text(stripControlCharacters(raw))) as SafeText,
+		yaml: redactYamlCached,
+		json: (value, path = []) => redactJsonCached(value, path),
 		fingerprint,
 		sync: {
 			key: getKey,
 			take: () => unsynced.splice(0),
 			apply(updates) {
-				const handlers = {secret: remember, secretOnly: addSecretOnly, name: keep, harmless: vouch, fingerprint: fingerprints};
+				const handlers = {secret: addSecret, secretOnly: addSecretOnly, name: keep, harmless: markHarmless, fingerprint: fingerprints};
 				const {length} = unsynced;
 				for (const [kind, value] of updates) {
 					handlers[kind](value);

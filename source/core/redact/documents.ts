@@ -4,4 +4,4 @@ Splits a text at YAML document markers, losslessly, so that redaction can be cac
 Unlike Helm's splitter, this does not cut at every line that starts with `---`: that would separate the body of a PEM key
 from the `-----END` line that identifies it.
 */
-export const documentsOf = (text: string): string[] => text.split(/(?<=^|\n)(?=---(?:\s|$))/v);
+export const splitAtDocumentMarkers = (text: string): string[] => text.split(/(?<=^|\n)(?=---(?:\s|$))/v);

@@ -1,7 +1,7 @@
-import {stripControl} from '../text/sanitise.ts';
-import {base64Of} from './base64.ts';
+import {stripControlCharacters} from '../text/sanitise.ts';
+import {encodeUnpaddedBase64} from './base64.ts';
 
-const percentEncoded = (text: string): string => {
+const percentEncode = (text: string): string => {
 	try {
 		return encodeURIComponent(text);
 	} catch {
@@ -10,31 +10,31 @@ const percentEncoded = (text: string): string => {
 	}
 };
 
-const jsonEscaped = (text: string): string => JSON.stringify(text).slice(1, -1);
+const escapeJsonString = (text: string): string => JSON.stringify(text).slice(1, -1);
 
 /** Escapes text like Go's JSON encoder, whose output appears in Helm and Kubernetes errors. */
-const goEscaped = (text: string): string => jsonEscaped(text).replaceAll(/[&<>]/gv, character => String.raw`\u00${character.codePointAt(0)?.toString(16) ?? ''}`);
+const escapeGoJsonString = (text: string): string => escapeJsonString(text).replaceAll(/[&<>]/gv, character => String.raw`\u00${character.codePointAt(0)?.toString(16) ?? ''}`);
 
 /**
  * Lists the encodings in which a secret may appear: verbatim, base64 (both alphabets, also with the newline that `echo`
  * adds), and escaped for JSON (once or twice), YAML, Go or a URL.
  * Base64 padding is omitted, so the caller must match it separately.
  */
-export const formsOf = (secret: string): {readonly plain: readonly string[]; readonly encoded: readonly string[]} => {
+export const listSecretEncodings = (secret: string): {readonly plain: readonly string[]; readonly encoded: readonly string[]} => {
 	const trimmed = secret.trim();
-	const escaped = jsonEscaped(trimmed);
+	const escaped = escapeJsonString(trimmed);
 	const plain = new Set([
 		secret,
 		trimmed,
-		stripControl(trimmed),
+		stripControlCharacters(trimmed),
 		escaped,
-		jsonEscaped(escaped),
-		goEscaped(trimmed),
-		jsonEscaped(goEscaped(trimmed)),
-		percentEncoded(trimmed),
+		escapeJsonString(escaped),
+		escapeGoJsonString(trimmed),
+		escapeJsonString(escapeGoJsonString(trimmed)),
+		percentEncode(trimmed),
 		trimmed.replaceAll('\'', '\'\''),
 	]);
-	const standard = [base64Of(secret), base64Of(trimmed), base64Of(`${trimmed}\n`)];
+	const standard = [encodeUnpaddedBase64(secret), encodeUnpaddedBase64(trimmed), encodeUnpaddedBase64(`${trimmed}\n`)];
 	const encoded = new Set([...standard, ...standard.map(form => form.replaceAll('+', '-').replaceAll('/', '_'))]);
 	return {plain: [...plain], encoded: [...encoded]};
 };

@@ -1,45 +1,45 @@
-import {keptField} from './kept-names.ts';
-import {fingerprintPattern, isKeyName, isNumber, isObjectName, isPlainLink, isPort, isReference, isWordy} from './plain-values.ts';
-import type {NameClass} from './secret-names.ts';
+import {formatAllowlistField} from './kept-names.ts';
+import {fingerprintPattern, looksLikeKeyName, isNumericText, looksLikeResourceName, isPlainLink, isPortNumber, isPlaceholderOrReference, hasOnlyPlainWords} from './plain-values.ts';
+import type {KeySensitivity} from './secret-names.ts';
 
-const fingerprints = new RegExp(fingerprintPattern.source, 'gv');
+const embeddedFingerprintsPattern = new RegExp(fingerprintPattern.source, 'gv');
 
 /** Embedded files, such as the value of `session.json`, are redacted line by line. */
-const isFile = (text: string): boolean => text.includes('\n') || /^[<\[\{]/v.test(text);
+const isEmbeddedFile = (text: string): boolean => text.includes('\n') || /^[<\[\{]/v.test(text);
 
 /**
  * Whether the sensitivity of its key requires masking the entire value. Resource names stay readable, except under a
  * password key.
  */
-export const isHidden = (found: NameClass, value: string, isKept: (name: string) => boolean): boolean => {
+export const shouldMaskValue = (sensitivity: KeySensitivity, value: string, isAllowlisted: (name: string) => boolean): boolean => {
 	const text = value.trim();
-	if (found === 'none' || isReference(text)) {
+	if (sensitivity === 'none' || isPlaceholderOrReference(text)) {
 		return false;
 	}
 
-	switch (found) {
+	switch (sensitivity) {
 		case 'secret': {
 			return true;
 		}
 
 		case 'ambiguous': {
-			return !isKept(text);
+			return !isAllowlisted(text);
 		}
 
 		case 'reference': {
-			return !isObjectName(text);
+			return !looksLikeResourceName(text);
 		}
 
 		case 'key-name': {
-			return !isKeyName(text) && !isKept(text) && !isKept(keptField('key', text));
+			return !looksLikeKeyName(text) && !isAllowlisted(text) && !isAllowlisted(formatAllowlistField('key', text));
 		}
 
 		case 'weak': {
-			return !isNumber(text) && !isWordy(text.replaceAll(fingerprints, 'x')) && !isKept(text) && !isFile(text) && !isPlainLink(text);
+			return !isNumericText(text) && !hasOnlyPlainWords(text.replaceAll(embeddedFingerprintsPattern, 'x')) && !isAllowlisted(text) && !isEmbeddedFile(text) && !isPlainLink(text);
 		}
 
 		case 'connection': {
-			return !/[\/:=]/v.test(text) && !isWordy(text) && !isPort(text);
+			return !/[\/:=]/v.test(text) && !hasOnlyPlainWords(text) && !isPortNumber(text);
 		}
 	}
 };

@@ -1,33 +1,33 @@
 import type {AssignedValue} from './assigned-value.ts';
-import type {Name} from './names-in-text.ts';
-import {isWordy} from './plain-values.ts';
-import {endOf, startsLine} from './value-start.ts';
-import {wordList} from './word-list.ts';
+import type {KeyMatch} from './names-in-text.ts';
+import {hasOnlyPlainWords} from './plain-values.ts';
+import {findMatchEnd, isAtLineStart} from './value-start.ts';
+import {parseWordSet} from './word-list.ts';
 
 /** Words that describe a credential in messages, as in "password: expired". */
-const statusWords = wordList(`
+const credentialStatusWords = parseWordSet(`
 	absent accepted bad blank changed denied disabled empty enabled error expired failed failure incorrect invalid mismatch missing none null ok optional rejected required reset set short unauthorized
 	unknown unset valid weak wrong
 `);
 
-const clauseEnd = /[\t ]*(?:[\),;]|\r?\n|$)/vy;
+const clauseEndPattern = /[\t ]*(?:[\),;]|\r?\n|$)/vy;
 
 /** Whether a word in the middle of a line is an assigned value rather than part of a sentence. */
-const isValueWord = (text: string, {found}: Name, {start, end}: AssignedValue): boolean => {
+const isInlineValue = (text: string, {found: sensitivity}: KeyMatch, {start, end}: AssignedValue): boolean => {
 	const word = text.slice(start, end);
 	if (/^\d{1,5}$/v.test(word)) {
 		return false;
 	}
 
-	return /[\W\d_]/v.test(word) ? found === 'secret' || !isWordy(word) : found === 'secret' && endOf(clauseEnd, text, end) !== -1 && !statusWords.has(word.toLowerCase());
+	return /[\W\d_]/v.test(word) ? sensitivity === 'secret' || !hasOnlyPlainWords(word) : sensitivity === 'secret' && findMatchEnd(clauseEndPattern, text, end) !== -1 && !credentialStatusWords.has(word.toLowerCase());
 };
 
 /** Rejects false matches: words of a sentence, and numbers in a list of counts. */
-export const isValue = (text: string, name: Name, value: AssignedValue): boolean => {
-	if (value.place === 'word') {
-		return isValueWord(text, name, value);
+export const isPlausibleSecretValue = (text: string, name: KeyMatch, value: AssignedValue): boolean => {
+	if (value.syntax === 'word') {
+		return isInlineValue(text, name, value);
 	}
 
-	const isCount = value.place === 'rest' && /^\d{1,5}$/v.test(text.slice(value.start, value.end)) && text.slice(name.end, value.start) === ': ';
-	return !isCount || startsLine(text, name.start);
+	const isCount = value.syntax === 'rest' && /^\d{1,5}$/v.test(text.slice(value.start, value.end)) && text.slice(name.end, value.start) === ': ';
+	return !isCount || isAtLineStart(text, name.start);
 };

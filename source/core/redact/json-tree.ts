@@ -1,12 +1,12 @@
-import {defineKey} from '../record/define-key.ts';
+import {setOwnProperty} from '../record/define-key.ts';
 import {isList} from '../record/json-kinds.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {Leaf, Tree} from './tree.ts';
+import type {ScalarNode, DocumentNode} from './tree.ts';
 
 /** Values nested more deeply are redacted as plain text. */
-const deepest = 200;
+const maxJsonTreeDepth = 200;
 
-const kindOf = (value: JsonValue): Leaf['kind'] => {
+const getJsonScalarKind = (value: JsonValue): ScalarNode['kind'] => {
 	if (typeof value === 'string') {
 		return 'string';
 	}
@@ -17,31 +17,31 @@ const kindOf = (value: JsonValue): Leaf['kind'] => {
 /**
  * Converts JSON to a tree. Scalars are numbered in traversal order so that `replaceJsonScalars` can find them again.
  */
-export function treeOfJson(value: JsonValue): Tree {
+export function buildJsonTree(value: JsonValue): DocumentNode {
 	let id = 0;
-	const leafOf = (text: string, kind: Leaf['kind']): Tree => ({type: 'leaf', text, kind, id: id++});
+	const createScalarNode = (text: string, kind: ScalarNode['kind']): DocumentNode => ({type: 'leaf', text, kind, id: id++});
 
-	function convert(part: JsonValue, depth: number): Tree {
-		if (typeof part !== 'object' || part === null) {
-			return leafOf(String(part), kindOf(part));
+	function convert(node: JsonValue, depth: number): DocumentNode {
+		if (typeof node !== 'object' || node === null) {
+			return createScalarNode(String(node), getJsonScalarKind(node));
 		}
 
-		if (depth > deepest) {
-			return leafOf(JSON.stringify(part), 'string');
+		if (depth > maxJsonTreeDepth) {
+			return createScalarNode(JSON.stringify(node), 'string');
 		}
 
-		if (isList(part)) {
-			const items: Tree[] = [];
-			for (const item of part) {
+		if (isList(node)) {
+			const items: DocumentNode[] = [];
+			for (const item of node) {
 				items.push(convert(item, depth + 1));
 			}
 
 			return {type: 'list', items};
 		}
 
-		const entries: Array<readonly [string, Tree]> = [];
-		for (const [key, inner] of Object.entries(part)) {
-			entries.push([key, convert(inner, depth + 1)]);
+		const entries: Array<readonly [string, DocumentNode]> = [];
+		for (const [key, child] of Object.entries(node)) {
+			entries.push([key, convert(child, depth + 1)]);
 		}
 
 		return {type: 'map', entries};
@@ -51,17 +51,17 @@ export function treeOfJson(value: JsonValue): Tree {
 }
 
 /** Returns the value with scalars replaced. `replacements` is keyed by the IDs that `buildJsonTree` assigns. */
-export function replaceInJson(value: JsonValue, replacements: ReadonlyMap<number, string>): JsonValue {
+export function replaceJsonScalars(value: JsonValue, replacements: ReadonlyMap<number, string>): JsonValue {
 	let id = 0;
 
-	function convert(part: JsonValue, depth: number): JsonValue {
-		if (typeof part !== 'object' || part === null || depth > deepest) {
-			return replacements.get(id++) ?? part;
+	function convert(node: JsonValue, depth: number): JsonValue {
+		if (typeof node !== 'object' || node === null || depth > maxJsonTreeDepth) {
+			return replacements.get(id++) ?? node;
 		}
 
-		if (isList(part)) {
+		if (isList(node)) {
 			const items: JsonValue[] = [];
-			for (const item of part) {
+			for (const item of node) {
 				items.push(convert(item, depth + 1));
 			}
 
@@ -69,8 +69,8 @@ export function replaceInJson(value: JsonValue, replacements: ReadonlyMap<number
 		}
 
 		const object: Record<string, JsonValue> = {};
-		for (const [key, inner] of Object.entries(part)) {
-			defineKey(object, key, convert(inner, depth + 1));
+		for (const [key, child] of Object.entries(node)) {
+			setOwnProperty(object, key, convert(child, depth + 1));
 		}
 
 		return object;

@@ -1,5 +1,5 @@
 /** Names that stay readable although they equal a Secret's value. */
-export type KeptNames = {
+export type NameAllowlist = {
 	/** Adds a name and, for an image reference, its components. Returns true if the name was new. */
 	readonly add: (name: string) => boolean;
 	readonly has: (text: string) => boolean;
@@ -8,15 +8,15 @@ export type KeptNames = {
 };
 
 /** Builds an allowlist entry that applies only under this key, so that it cannot expose an identical password. */
-export const keptField = (key: string, value: string): string => `${key}=${value}`;
+export const formatAllowlistField = (key: string, value: string): string => `${key}=${value}`;
 
 /** The characters allowed in a DNS label, a DNS name and an image reference. */
-const alphabets = [/[\-0-9a-z]/iv, /[\w\-.]/iv, /[\w\-.\/:@]/iv] as const;
+const nameCharacterPatterns = [/[\-0-9a-z]/iv, /[\w\-.]/iv, /[\w\-.\/:@]/iv] as const;
 
 /** How many characters on each side of a match are searched for an enclosing name. */
-const longest = 300;
+const nameSearchDistance = 300;
 
-export const createKeptNames = (): KeptNames => {
+export const createNameAllowlist = (): NameAllowlist => {
 	const names = new Set<string>();
 	return {
 		add(name) {
@@ -39,14 +39,14 @@ export const createKeptNames = (): KeptNames => {
 		},
 		has: text => names.has(text),
 		covers(text, start, end) {
-			return names.has(text.slice(start, end)) || alphabets.some(alphabet => {
+			return names.has(text.slice(start, end)) || nameCharacterPatterns.some(pattern => {
 				let from = start;
-				while (from > 0 && start - from < longest && alphabet.test(text[from - 1] ?? '')) {
+				while (from > 0 && start - from < nameSearchDistance && pattern.test(text[from - 1] ?? '')) {
 					from--;
 				}
 
 				let to = end;
-				while (to < text.length && to - end < longest && alphabet.test(text[to] ?? '')) {
+				while (to < text.length && to - end < nameSearchDistance && pattern.test(text[to] ?? '')) {
 					to++;
 				}
 

@@ -1,92 +1,92 @@
 /* eslint-disable unicorn/prefer-code-point -- texts are compared by UTF-16 units, as positions in them count */
-import {withoutPadding} from './base64.ts';
-import {formsOf} from './forms.ts';
-import type {Span} from './spans.ts';
-import {isPlainVocabulary} from './vocabulary.ts';
+import {stripBase64Padding} from './base64.ts';
+import {listSecretEncodings} from './forms.ts';
+import type {SecretSpan} from './spans.ts';
+import {isWellKnownValue} from './vocabulary.ts';
 
 /** Shorter secrets are masked only in the field that defines them, not wherever they occur. */
-const shortest = 8;
+const minIndexedSecretLength = 8;
 
 /** A prefix of this length counts as a match, so that truncated secrets are found too. */
-const enough = 64;
+const minTruncatedMatchLength = 64;
 
 /** An index of known secret values that finds them in any text. */
-export type KnownValues = {
+export type SecretIndex = {
 	/** Adds a secret. Returns true if it was new. */
 	readonly add: (secret: string) => boolean;
 	/** Maps any encoding of a known secret back to that secret. Other text is only trimmed. */
 	readonly canonical: (text: string) => string;
 	/** Finds all known secrets. The running time depends on the text's length and barely on the number of secrets. */
-	readonly find: (text: string) => Span[];
+	readonly find: (text: string) => SecretSpan[];
 };
 
-type Form = {readonly text: string; readonly secret: string; readonly encoded: boolean};
+type EncodedSecret = {readonly text: string; readonly secret: string; readonly encoded: boolean};
 
 /** Size of the hash filter that uses the next four characters to rule out offsets where no secret starts. */
-const bucketCount = 0x1_00_00;
+const prefixBucketCount = 0x1_00_00;
 
-const bucketOf = (text: string, index: number): number =>
-	(text.charCodeAt(index) + (text.charCodeAt(index + 1) * 131) + (text.charCodeAt(index + 2) * 8191) + (text.charCodeAt(index + 3) * 57_413)) % bucketCount;
+const hashPrefix = (text: string, index: number): number =>
+	(text.charCodeAt(index) + (text.charCodeAt(index + 1) * 131) + (text.charCodeAt(index + 2) * 8191) + (text.charCodeAt(index + 3) * 57_413)) % prefixBucketCount;
 
-const isLetter = (code: number): boolean => (code >= 97 && code <= 122) || (code >= 65 && code <= 90);
-const isDigit = (code: number): boolean => code >= 48 && code <= 57;
+const isLetterCode = (code: number): boolean => (code >= 97 && code <= 122) || (code >= 65 && code <= 90);
+const isDigitCode = (code: number): boolean => code >= 48 && code <= 57;
 
 /**
  * Words and numbers must match in full: `postgres` does not match in `postgresql`. Returns a test for characters that
  * would continue the token, or null if no boundary is required.
  */
-const standsAlone = (form: string): ((code: number) => boolean) | null => {
-	if (/^\p{Letter}{1,15}$/v.test(form)) {
-		return isLetter;
+const getTokenBoundaryTest = (encoding: string): ((code: number) => boolean) | null => {
+	if (/^\p{Letter}{1,15}$/v.test(encoding)) {
+		return isLetterCode;
 	}
 
-	return /^\d+$/v.test(form) ? isDigit : null;
+	return /^\d+$/v.test(encoding) ? isDigitCode : null;
 };
 
 /** Whether the word ending at `end` is a mapping key or URL scheme. */
-const isKeyPlace = (text: string, end: number): boolean => /^\\*["']?\s?(?::|=(?!=))/v.test(text.slice(end, end + 8));
+const isKeyOrScheme = (text: string, end: number): boolean => /^\\*["']?\s?(?::|=(?!=))/v.test(text.slice(end, end + 8));
 
 /** Returns how many characters match. The first `minIndexedSecretLength` are assumed to be equal. */
-const agreement = (text: string, start: number, form: string): number => {
-	let length = Math.min(shortest, form.length);
-	while (length < form.length && text.charCodeAt(start + length) === form.charCodeAt(length)) {
+const measureCommonPrefix = (text: string, start: number, encoding: string): number => {
+	let length = Math.min(minIndexedSecretLength, encoding.length);
+	while (length < encoding.length && text.charCodeAt(start + length) === encoding.charCodeAt(length)) {
 		length++;
 	}
 
 	return length;
 };
 
-export const createKnownValues = (): KnownValues => {
-	const forms = new Map<string, Form>();
-	const byStart = new Map<string, Form[]>();
-	const buckets = new Uint8Array(bucketCount);
+export const createSecretIndex = (): SecretIndex => {
+	const encodings = new Map<string, EncodedSecret>();
+	const encodingsByPrefix = new Map<string, EncodedSecret[]>();
+	const buckets = new Uint8Array(prefixBucketCount);
 
-	const addForm = (text: string, secret: string, encoded: boolean): void => {
-		if (text.length < shortest || forms.has(text)) {
+	const addEncoding = (text: string, secret: string, encoded: boolean): void => {
+		if (text.length < minIndexedSecretLength || encodings.has(text)) {
 			return;
 		}
 
-		const form = {text, secret, encoded};
-		forms.set(text, form);
-		const start = text.slice(0, shortest);
-		const same = byStart.get(start) ?? [];
-		same.push(form);
-		same.sort((a, b) => b.text.length - a.text.length);
-		byStart.set(start, same);
-		buckets[bucketOf(text, 0)] = 1;
+		const encoding = {text, secret, encoded};
+		encodings.set(text, encoding);
+		const start = text.slice(0, minIndexedSecretLength);
+		const samePrefix = encodingsByPrefix.get(start) ?? [];
+		samePrefix.push(encoding);
+		samePrefix.sort((a, b) => b.text.length - a.text.length);
+		encodingsByPrefix.set(start, samePrefix);
+		buckets[hashPrefix(text, 0)] = 1;
 	};
 
-	const matchAt = (text: string, start: number): Span | null => {
-		const candidates = byStart.get(text.slice(start, start + shortest));
-		for (const {text: form, secret, encoded} of candidates ?? []) {
-			const length = agreement(text, start, form);
-			if (length < form.length && length < enough) {
+	const matchAt = (text: string, start: number): SecretSpan | null => {
+		const candidates = encodingsByPrefix.get(text.slice(start, start + minIndexedSecretLength));
+		for (const {text: encoding, secret, encoded} of candidates ?? []) {
+			const length = measureCommonPrefix(text, start, encoding);
+			if (length < encoding.length && length < minTruncatedMatchLength) {
 				continue;
 			}
 
 			let end = start + length;
-			const alone = encoded ? null : standsAlone(form);
-			if (alone !== null && (alone(text.charCodeAt(start - 1)) || alone(text.charCodeAt(end)) || (alone === isLetter && isKeyPlace(text, end)))) {
+			const continuesToken = encoded ? null : getTokenBoundaryTest(encoding);
+			if (continuesToken !== null && (continuesToken(text.charCodeAt(start - 1)) || continuesToken(text.charCodeAt(end)) || (continuesToken === isLetterCode && isKeyOrScheme(text, end)))) {
 				continue;
 			}
 
@@ -94,7 +94,7 @@ export const createKnownValues = (): KnownValues => {
 				end += /^={1,2}/v.exec(text.slice(end, end + 2))?.[0].length ?? 0;
 			}
 
-			return {start, end, secret: length < form.length ? text.slice(start, end) : secret};
+			return {start, end, secret: length < encoding.length ? text.slice(start, end) : secret};
 		}
 
 		return null;
@@ -103,33 +103,33 @@ export const createKnownValues = (): KnownValues => {
 	return {
 		add(secret) {
 			const trimmed = secret.trim();
-			if (trimmed.length < shortest || forms.has(trimmed) || isPlainVocabulary(trimmed)) {
+			if (trimmed.length < minIndexedSecretLength || encodings.has(trimmed) || isWellKnownValue(trimmed)) {
 				return false;
 			}
 
-			const {plain, encoded} = formsOf(secret);
+			const {plain, encoded} = listSecretEncodings(secret);
 			for (const text of plain) {
-				addForm(text, trimmed, false);
+				addEncoding(text, trimmed, false);
 			}
 
 			for (const text of encoded) {
-				addForm(text, trimmed, true);
+				addEncoding(text, trimmed, true);
 			}
 
 			return true;
 		},
 		canonical(text) {
 			const trimmed = text.trim();
-			return forms.get(trimmed)?.secret ?? forms.get(withoutPadding(trimmed))?.secret ?? trimmed;
+			return encodings.get(trimmed)?.secret ?? encodings.get(stripBase64Padding(trimmed))?.secret ?? trimmed;
 		},
 		find(text) {
-			const spans: Span[] = [];
-			if (forms.size === 0) {
+			const spans: SecretSpan[] = [];
+			if (encodings.size === 0) {
 				return spans;
 			}
 
-			for (let index = 0; index <= text.length - shortest; index++) {
-				if (buckets[bucketOf(text, index)] !== 1) {
+			for (let index = 0; index <= text.length - minIndexedSecretLength; index++) {
+				if (buckets[hashPrefix(text, index)] !== 1) {
 					continue;
 				}
 

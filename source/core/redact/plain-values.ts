@@ -1,22 +1,22 @@
-import {nameClass} from './secret-names.ts';
+import {getKeySensitivity} from './secret-names.ts';
 
 /** Matches a fingerprint, which must never be redacted again. */
 export const fingerprintPattern = /⟨#[0-9a-f]{4,16}⟩/v;
 
 /** Whether the text is only a fingerprint and its continuation markers. */
-export const isCoverText = (text: string): boolean => /^\s*⟨#[0-9a-f]{4,16}⟩(?:[\s⋮]|\\{1,7}[nrt])*$/v.test(text);
+export const isAlreadyMasked = (text: string): boolean => /^\s*⟨#[0-9a-f]{4,16}⟩(?:[\s⋮]|\\{1,7}[nrt])*$/v.test(text);
 
-const switches: ReadonlySet<string> = new Set([
+const toggleValues: ReadonlySet<string> = new Set([
 	'', '-', '~', 'null', 'nil', 'none', 'undefined', 'true', 'false', 'yes', 'no', 'on', 'off', 'enabled', 'disabled', '<nil>', '<none>', '<unset>', 'auto', 'optional', 'required',
 ]);
 
-export const isSwitch = (value: string): boolean => switches.has(value.trim().toLowerCase());
+export const isToggleValue = (value: string): boolean => toggleValues.has(value.trim().toLowerCase());
 
 /**
  * Variables (`$(NAME)`, `${NAME}`, `$NAME`), templates, JSONPath, `<placeholder>`, format verbs, masks and YAML block
  * headers.
  */
-const references: readonly RegExp[] = [
+const placeholderPatterns: readonly RegExp[] = [
 	/^\$\([^\)]*\)$/v,
 	/^\$\{[\w\-.:]*\}$/v,
 	/^\$\d$/v,
@@ -36,38 +36,38 @@ const references: readonly RegExp[] = [
 ];
 
 /** Matches a reference to a secret store, file or environment variable by its scheme. */
-const vaultReference = /^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-.\/:=?]+$/iv;
-const cloudSecret = /^(?:arn:aws[\w\-]*:(?:secretsmanager|ssm|kms):|projects\/[\w\-]+\/secrets\/)/v;
+const secretStoreReferencePattern = /^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-.\/:=?]+$/iv;
+const cloudSecretIdPattern = /^(?:arn:aws[\w\-]*:(?:secretsmanager|ssm|kms):|projects\/[\w\-]+\/secrets\/)/v;
 
-const path = /^(?:\/|\.{1,2}\/|~\/)[\w\-.]+(?:\/[\w\-.]+)+\/?$|^\/[\w\-]+\.\w{1,5}$/v;
-const keyFile = /^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/v;
+const filePathPattern = /^(?:\/|\.{1,2}\/|~\/)[\w\-.]+(?:\/[\w\-.]+)+\/?$|^\/[\w\-]+\.\w{1,5}$/v;
+const keyFileNamePattern = /^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/v;
 
 /** Whether the value is a placeholder or points to a secret, rather than being one. */
-export const isReference = (value: string): boolean => {
+export const isPlaceholderOrReference = (value: string): boolean => {
 	const text = value.trim();
-	return isSwitch(text) || isCoverText(text)
-		|| (text.length <= 300 && [...references, vaultReference, cloudSecret, path, keyFile].some(pattern => pattern.test(text)));
+	return isToggleValue(text) || isAlreadyMasked(text)
+		|| (text.length <= 300 && [...placeholderPatterns, secretStoreReferencePattern, cloudSecretIdPattern, filePathPattern, keyFileNamePattern].some(pattern => pattern.test(text)));
 };
 
 /** Matches a word with an optional trailing digit, an algorithm name or a short number. */
-const plainPart = /^(?:\p{Letter}{1,24}\d?|(?:sha|md|aes|rsa|rs|hs|es|ps|ed|secp|tls|v|base|utf|ipv|http|oauth)\d{1,5}|\d{1,3})$/iv;
+const plainWordPattern = /^(?:\p{Letter}{1,24}\d?|(?:sha|md|aes|rsa|rs|hs|es|ps|ed|secp|tls|v|base|utf|ipv|http|oauth)\d{1,5}|\d{1,3})$/iv;
 
 /** Whether the value consists of ordinary words and short numbers, like a mode, method or license name. */
-export const isWordy = (value: string): boolean => value.length <= 120 && value.split(/[ ,\-.\/:_]+/v).every(part => part === '' || plainPart.test(part));
+export const hasOnlyPlainWords = (value: string): boolean => value.length <= 120 && value.split(/[ ,\-.\/:_]+/v).every(part => part === '' || plainWordPattern.test(part));
 
 /** Whether the value could be a Kubernetes resource name, optionally prefixed with a namespace. */
-export const isObjectName = (value: string): boolean => value.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?)?$/v.test(value);
+export const looksLikeResourceName = (value: string): boolean => value.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?)?$/v.test(value);
 
 /** Matches common Secret keys other than passwords and tokens. */
-const nameOfKey = /^key$|(?:^|[\-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iv;
+const commonSecretKeyPattern = /^key$|(?:^|[\-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iv;
 
 /** Whether the value looks like the name of a key in a Secret, such as `postgres-password`, `tls.key` or `username`. */
-export const isKeyName = (value: string): boolean => value.length <= 60 && /^[\w\-.]+$/v.test(value)
-	&& (nameClass(value) !== 'none' || keyFile.test(value) || nameOfKey.test(value));
+export const looksLikeKeyName = (value: string): boolean => value.length <= 60 && /^[\w\-.]+$/v.test(value)
+	&& (getKeySensitivity(value) !== 'none' || keyFileNamePattern.test(value) || commonSecretKeyPattern.test(value));
 
-export const isNumber = (value: string): boolean => /^[+\-]?\d[\d,._]*$/v.test(value);
+export const isNumericText = (value: string): boolean => /^[+\-]?\d[\d,._]*$/v.test(value);
 
-export const isPort = (value: string): boolean => /^[1-9]\d{0,4}$/v.test(value) && Number(value) <= 65_535;
+export const isPortNumber = (value: string): boolean => /^[1-9]\d{0,4}$/v.test(value) && Number(value) <= 65_535;
 
 /** An HTTP URL with no login and no query, whose path consists of ordinary words. */
 export const isPlainLink = (value: string): boolean => {

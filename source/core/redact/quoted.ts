@@ -1,9 +1,9 @@
 /** In UTF-16 code units. */
-const longest = 65_536;
+const maxQuotedLength = 65_536;
 
-const slashesBefore = (text: string, at: number): number => {
+const countPrecedingBackslashes = (text: string, offset: number): number => {
 	let count = 0;
-	while (text[at - 1 - count] === '\\') {
+	while (text[offset - 1 - count] === '\\') {
 		count++;
 	}
 
@@ -15,14 +15,14 @@ const slashesBefore = (text: string, at: number): number => {
  * Each level of nested JSON escapes quotes once more. A quote with more backslashes than `opener` is part of the value,
  * unless the value itself ends in a backslash. Inside single quotes, a doubled quote is an escape.
  */
-export const quotedEnd = (text: string, start: number, opener: string): number => {
-	const step = 2 * opener.length;
-	for (let at = text.indexOf(opener, start); at !== -1 && at - start <= longest; at = text.indexOf(opener, at + 1)) {
-		const isDoubled = opener === '\'' && text[at + 1] === '\'';
+export const findClosingQuote = (text: string, start: number, opener: string): number => {
+	const escapedBackslashLength = 2 * opener.length;
+	for (let offset = text.indexOf(opener, start); offset !== -1 && offset - start <= maxQuotedLength; offset = text.indexOf(opener, offset + 1)) {
+		const isDoubled = opener === '\'' && text[offset + 1] === '\'';
 		if (isDoubled) {
-			at++;
-		} else if (opener.endsWith('\'') || slashesBefore(text, at) % step === 0) {
-			return at;
+			offset++;
+		} else if (opener.endsWith('\'') || countPrecedingBackslashes(text, offset) % escapedBackslashLength === 0) {
+			return offset;
 		}
 	}
 

@@ -1,7 +1,7 @@
-const uuid = /^\p{ASCII_Hex_Digit}{8}(?:-\p{ASCII_Hex_Digit}{4}){3}-\p{ASCII_Hex_Digit}{12}$/v;
+const uuidPattern = /^\p{ASCII_Hex_Digit}{8}(?:-\p{ASCII_Hex_Digit}{4}){3}-\p{ASCII_Hex_Digit}{12}$/v;
 
 /** Matches a timestamp such as `20261130T023800Z`. */
-const timestamp = /^(?:19|20)\d{6}T\d{6}Z?\d*$/v;
+const compactTimestampPattern = /^(?:19|20)\d{6}T\d{6}Z?\d*$/v;
 
 /** Requires at least 25% vowels and no run of five consonants. */
 const isPronounceable = (letters: string): boolean => {
@@ -10,18 +10,18 @@ const isPronounceable = (letters: string): boolean => {
 };
 
 /** Returns the fraction of the text that consists of pronounceable words. */
-const shareOfWords = (text: string, pattern: RegExp): number => {
+const measureWordFraction = (text: string, pattern: RegExp): number => {
 	let length = 0;
-	for (const [run] of text.matchAll(pattern)) {
-		length += isPronounceable(run) ? run.length : 0;
+	for (const [letters] of text.matchAll(pattern)) {
+		length += isPronounceable(letters) ? letters.length : 0;
 	}
 
 	return length / text.length;
 };
 
-type Kind = 'digit' | 'small' | 'capital';
+type CharacterClass = 'digit' | 'small' | 'capital';
 
-const kindOf = (character: string): Kind => {
+const getCharacterClass = (character: string): CharacterClass => {
 	if (character <= '9') {
 		return 'digit';
 	}
@@ -33,12 +33,12 @@ const kindOf = (character: string): Kind => {
  * Measures how often the text switches between uppercase letters, lowercase letters and digits, and which of them
  * occur.
  */
-const restlessness = (text: string): {readonly rate: number; readonly kinds: ReadonlySet<Kind>} => {
-	const kinds = new Set<Kind>();
+const measureClassTransitions = (text: string): {readonly rate: number; readonly kinds: ReadonlySet<CharacterClass>} => {
+	const kinds = new Set<CharacterClass>();
 	let changes = -1;
-	let last: Kind | null = null;
+	let last: CharacterClass | null = null;
 	for (const character of text) {
-		const kind = kindOf(character);
+		const kind = getCharacterClass(character);
 		if (kind === last) {
 			continue;
 		}
@@ -51,17 +51,17 @@ const restlessness = (text: string): {readonly rate: number; readonly kinds: Rea
 	return {rate: changes / (text.length - 1), kinds};
 };
 
-const word = /\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}/gv;
+const camelCaseWordPattern = /\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}/gv;
 
 /**
  * Whether character classes alternate as often as in random text. Random base62 switches at 62% of positions,
  * `requiredDuringScheduling` at 17%.
  * `minRate` applies to text that contains all three classes.
  */
-const isRestless = (text: string, least: number): boolean => {
-	const {rate, kinds} = restlessness(text);
+const hasRandomTransitions = (text: string, minRate: number): boolean => {
+	const {rate, kinds} = measureClassTransitions(text);
 	if (kinds.size === 3) {
-		return rate > least && shareOfWords(text, word) < 0.4;
+		return rate > minRate && measureWordFraction(text, camelCaseWordPattern) < 0.4;
 	}
 
 	if (kinds.size < 2 || text.length < 20) {
@@ -69,19 +69,19 @@ const isRestless = (text: string, least: number): boolean => {
 	}
 
 	return kinds.has('digit')
-		? rate > 0.15 && shareOfWords(text, /\p{Letter}{4,}/gv) < 0.55
-		: rate > 0.36 && shareOfWords(text, word) < 0.4;
+		? rate > 0.15 && measureWordFraction(text, /\p{Letter}{4,}/gv) < 0.55
+		: rate > 0.36 && measureWordFraction(text, camelCaseWordPattern) < 0.4;
 };
 
 /** Long text is evaluated in chunks, since every part of a base64 archive looks random. */
-const longest = 4096;
+const entropyChunkLength = 4096;
 
-const piecesOf = (text: string): readonly string[] => {
-	const count = Math.max(Math.floor(text.length / longest), 1);
-	return Array.from({length: count}, (_, index) => text.slice(index * longest, index === count - 1 ? text.length : (index + 1) * longest));
+const splitEntropyChunks = (text: string): readonly string[] => {
+	const count = Math.max(Math.floor(text.length / entropyChunkLength), 1);
+	return Array.from({length: count}, (_, index) => text.slice(index * entropyChunkLength, index === count - 1 ? text.length : (index + 1) * entropyChunkLength));
 };
 
-const isHex = (segment: string): boolean => segment.length >= 24 && /^\p{ASCII_Hex_Digit}+$/v.test(segment) && /\d/v.test(segment) && /\p{Letter}/v.test(segment);
+const isLongHexString = (segment: string): boolean => segment.length >= 24 && /^\p{ASCII_Hex_Digit}+$/v.test(segment) && /\d/v.test(segment) && /\p{Letter}/v.test(segment);
 
 /**
  * Whether a string of at least 20 letters, digits and `+ / _ - =` looks like a key or token, rather than words, a UID
@@ -89,15 +89,15 @@ const isHex = (segment: string): boolean => segment.length >= 24 && /^\p{ASCII_H
  * Hashes in Kubernetes names (up to 10 characters) and cloud resource IDs (up to 17 hex digits) do not count as random.
  */
 export const looksRandom = (token: string): boolean => {
-	if (token.length < 20 || uuid.test(token) || timestamp.test(token)) {
+	if (token.length < 20 || uuidPattern.test(token) || compactTimestampPattern.test(token)) {
 		return false;
 	}
 
 	const segments = token.split(/[+\-\/=_]+/v);
-	if (segments.some(segment => segment.length >= 13 && (isHex(segment) || piecesOf(segment).some(piece => isRestless(piece, 0.34))))) {
+	if (segments.some(segment => segment.length >= 13 && (isLongHexString(segment) || splitEntropyChunks(segment).some(chunk => hasRandomTransitions(chunk, 0.34))))) {
 		return true;
 	}
 
 	const joined = segments.join('');
-	return joined.length >= 18 && joined.length < token.length && isRestless(joined, 0.42) && !segments.some(segment => /^\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}$/v.test(segment));
+	return joined.length >= 18 && joined.length < token.length && hasRandomTransitions(joined, 0.42) && !segments.some(segment => /^\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}$/v.test(segment));
 };

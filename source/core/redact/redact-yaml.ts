@@ -1,66 +1,66 @@
-import {root, type Place} from './place.ts';
-import {coverOf} from './spans.ts';
-import type {Leaf} from './tree.ts';
-import {leaves} from './walk.ts';
-import {readYaml, type Scalar} from './yaml-tree.ts';
+import {createRootLocation, type NodeLocation} from './place.ts';
+import {formatMask} from './spans.ts';
+import type {ScalarNode} from './tree.ts';
+import {walkScalars} from './walk.ts';
+import {parseYamlTree, type ScalarRange} from './yaml-tree.ts';
 
 /** A scalar is left unchanged, replaced by a fingerprint (`cover`), or replaced by text with the same line count. */
-export type Change =
+export type ScalarChange =
 	| {readonly change: 'none'}
 	| {readonly change: 'cover'; readonly fingerprint: string}
 	| {readonly change: 'text'; readonly text: string};
 
 /** Callbacks that redact scalars and comments. */
-export type Look = {
-	readonly scalar: (leaf: Leaf, place: Place) => Change;
+export type RedactionVisitor = {
+	readonly scalar: (leaf: ScalarNode, location: NodeLocation) => ScalarChange;
 	/** Must preserve the line count. */
 	readonly text: (text: string) => string;
 };
 
-type Edit = {readonly start: number; readonly end: number; readonly replacement: string};
+type YamlSourceEdit = {readonly start: number; readonly end: number; readonly replacement: string};
 
 /** Returns the range of a block scalar without surrounding whitespace. */
-const bodyOf = (source: string): {readonly from: number; readonly to: number} => {
+const findBlockContentRange = (source: string): {readonly from: number; readonly to: number} => {
 	const from = source.search(/\S/v);
 	return {from: Math.max(0, from), to: source.trimEnd().length};
 };
 
-const coverEdit = (text: string, {start, end, style}: Scalar, fingerprint: string): Edit => {
+const buildMaskEdit = (text: string, {start, end, style}: ScalarRange, fingerprint: string): YamlSourceEdit => {
 	if (style === 'block') {
-		const {from, to} = bodyOf(text.slice(start, end));
-		return {start: start + from, end: start + to, replacement: coverOf(text.slice(start + from, start + to), fingerprint)};
+		const {from, to} = findBlockContentRange(text.slice(start, end));
+		return {start: start + from, end: start + to, replacement: formatMask(text.slice(start + from, start + to), fingerprint)};
 	}
 
 	const quotes = style === 'plain' ? 0 : 1;
-	return {start: start + quotes, end: end - quotes, replacement: coverOf(text.slice(start + quotes, end - quotes), fingerprint)};
+	return {start: start + quotes, end: end - quotes, replacement: formatMask(text.slice(start + quotes, end - quotes), fingerprint)};
 };
 
 /** Redacts a block scalar with its indentation removed, then restores the indentation. */
-function blockEdit(text: string, {start, end}: Scalar, look: Look['text']): Edit {
+function buildBlockScalarEdit(text: string, {start, end}: ScalarRange, redact: RedactionVisitor['text']): YamlSourceEdit {
 	const lines = text.slice(start, end).split('\n');
-	let margin = Infinity;
+	let indent = Infinity;
 
 	for (const line of lines) {
-		margin = line.trim() === '' ? margin : Math.min(margin, line.search(/\S/v));
+		indent = line.trim() === '' ? indent : Math.min(indent, line.search(/\S/v));
 	}
 
-	const inner = lines.map(line => line.slice(margin)).join('\n');
-	const looked = look(inner);
-	const changed = looked.split('\n');
-	return {start, end, replacement: lines.map((line, index) => line.slice(0, margin) + (changed[index] ?? '')).join('\n')};
+	const dedented = lines.map(line => line.slice(indent)).join('\n');
+	const redactedBlock = redact(dedented);
+	const changed = redactedBlock.split('\n');
+	return {start, end, replacement: lines.map((line, index) => line.slice(0, indent) + (changed[index] ?? '')).join('\n')};
 }
 
-const escapeSingle = (text: string): string => text.replaceAll('\'', '\'\'');
+const escapeSingleQuotes = (text: string): string => text.replaceAll('\'', '\'\'');
 
 /** Replaces a single-line scalar, preserving its quoting style. */
-const flowEdit = (text: string, {start, end, style}: Scalar, before: string, changed: string): Edit => {
+const buildFlowScalarEdit = (text: string, {start, end, style}: ScalarRange, before: string, changed: string): YamlSourceEdit => {
 	switch (style) {
 		case 'double': {
 			return {start, end, replacement: text.slice(start + 1, end - 1) === before ? `"${changed}"` : JSON.stringify(changed)};
 		}
 
 		case 'single': {
-			return {start, end, replacement: `'${escapeSingle(changed)}'`};
+			return {start, end, replacement: `'${escapeSingleQuotes(changed)}'`};
 		}
 
 		default: {
@@ -73,40 +73,40 @@ const flowEdit = (text: string, {start, end, style}: Scalar, before: string, cha
  * Redacts a multiline flow scalar in its source form to preserve line breaks. If a secret is only detected after
  * folding, the redacted text goes on the first line.
  */
-function foldedEdit(text: string, {start, end, style}: Scalar, changed: string, look: Look['text']): Edit {
+function buildMultilineScalarEdit(text: string, {start, end, style}: ScalarRange, changed: string, redact: RedactionVisitor['text']): YamlSourceEdit {
 	const quotes = style === 'plain' ? 0 : 1;
 	const source = text.slice(start + quotes, end - quotes);
-	const seen = look(source);
-	return {start: start + quotes, end: end - quotes, replacement: seen === source ? coverOf(source, changed.replaceAll('\n', ' ')) : seen};
+	const redactedSource = redact(source);
+	return {start: start + quotes, end: end - quotes, replacement: redactedSource === source ? formatMask(source, changed.replaceAll('\n', ' ')) : redactedSource};
 }
 
-function editOf(text: string, look: Look, scalar: Scalar, {leaf, change}: {readonly leaf: Leaf; readonly change: Change}): Edit | null {
+function buildScalarEdit(text: string, redact: RedactionVisitor, scalar: ScalarRange, {leaf, change}: {readonly leaf: ScalarNode; readonly change: ScalarChange}): YamlSourceEdit | null {
 	if (change.change === 'none') {
 		return null;
 	}
 
 	if (change.change === 'cover') {
-		return coverEdit(text, scalar, change.fingerprint);
+		return buildMaskEdit(text, scalar, change.fingerprint);
 	}
 
 	if (scalar.style === 'block') {
-		return blockEdit(text, scalar, look.text);
+		return buildBlockScalarEdit(text, scalar, redact.text);
 	}
 
-	return text.slice(scalar.start, scalar.end).includes('\n') ? foldedEdit(text, scalar, change.text, look.text) : flowEdit(text, scalar, leaf.text, change.text);
+	return text.slice(scalar.start, scalar.end).includes('\n') ? buildMultilineScalarEdit(text, scalar, change.text, redact.text) : buildFlowScalarEdit(text, scalar, leaf.text, change.text);
 }
 
 /**
  * Redacts YAML while preserving line numbers. `isBroken` means that part of it could not be parsed and may still
  * contain secrets.
  */
-export function redactYaml(text: string, look: Look, path: readonly string[] = []): {readonly text: string; readonly isBroken: boolean} {
-	const {documents, scalars, comments, isBroken} = readYaml(text);
-	const edits: Edit[] = [];
+export function redactYaml(text: string, redact: RedactionVisitor, path: readonly string[] = []): {readonly text: string; readonly isBroken: boolean} {
+	const {documents, scalars, comments, isBroken} = parseYamlTree(text);
+	const edits: YamlSourceEdit[] = [];
 	for (const document of documents) {
-		for (const [leaf, place] of leaves(document, root(path))) {
+		for (const [leaf, location] of walkScalars(document, createRootLocation(path))) {
 			const scalar = scalars[leaf.id];
-			const edit = scalar === undefined ? null : editOf(text, look, scalar, {leaf, change: look.scalar(leaf, place)});
+			const edit = scalar === undefined ? null : buildScalarEdit(text, redact, scalar, {leaf, change: redact.scalar(leaf, location)});
 			if (edit !== null) {
 				edits.push(edit);
 			}
@@ -115,7 +115,7 @@ export function redactYaml(text: string, look: Look, path: readonly string[] = [
 
 	for (const {start, end} of comments) {
 		const comment = text.slice(start, end);
-		const changed = look.text(comment);
+		const changed = redact.text(comment);
 		if (changed !== comment) {
 			edits.push({start, end, replacement: changed});
 		}

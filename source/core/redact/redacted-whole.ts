@@ -3,12 +3,12 @@ import type {JsonValue} from '../record/types.ts';
 import type {Redactor} from './redactor.ts';
 
 /** The mapping keys and list indexes that lead to a nested value. */
-export type Place = ReadonlyArray<string | number>;
+export type JsonLookupPath = ReadonlyArray<string | number>;
 
 /** Returns the redacted value at a path, or null if there is none. `raw` is the unredacted value. */
-type RedactedParts = (place: Place | null, raw: JsonValue) => JsonValue;
+type RedactedLookup = (location: JsonLookupPath | null, raw: JsonValue) => JsonValue;
 
-const step = (value: JsonValue | undefined, key: string | number): JsonValue | undefined => {
+const getJsonChild = (value: JsonValue | undefined, key: string | number): JsonValue | undefined => {
 	if (typeof key === 'number') {
 		return value !== undefined && isList(value) ? value[key] : undefined;
 	}
@@ -20,17 +20,17 @@ const step = (value: JsonValue | undefined, key: string | number): JsonValue | u
  * Redacts the entire document on first use and looks up values in the result, because detection depends on context,
  * such as the name of an `env` entry. `root` is the document's own path.
  */
-export const redactedWhole = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, whole: JsonValue, root: readonly string[]): RedactedParts => {
+export const createRedactedLookup = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, document: JsonValue, root: readonly string[]): RedactedLookup => {
 	let redacted: JsonValue | null = null;
-	return (place, raw) => {
-		if (place === null || raw === null) {
+	return (location, raw) => {
+		if (location === null || raw === null) {
 			return null;
 		}
 
-		redacted ??= redactor.json(whole, root);
+		redacted ??= redactor.json(document, root);
 		let found: JsonValue | undefined = redacted;
-		for (const key of place) {
-			found = step(found, key);
+		for (const key of location) {
+			found = getJsonChild(found, key);
 		}
 
 		// An ancestor of this value was replaced by a fingerprint.

@@ -1,5 +1,5 @@
 import type {JsonValue, Release} from '../record/types.ts';
-import type {Shown} from '../text/shown.ts';
+import type {SafeText} from '../text/shown.ts';
 
 /** One addition to a redactor's state. Applying the same updates under the same key gives an equivalent redactor. */
 export type RedactorUpdate = readonly [kind: 'secret' | 'secretOnly' | 'name' | 'harmless' | 'fingerprint', value: string];
@@ -36,7 +36,7 @@ export type Redactor = {
 	 * The final filter for all output. Masks known secrets, connection strings, tokens and sensitive `name=value`
 	 * pairs, and removes control characters.
 	 */
-	readonly text: (text: string) => Shown;
+	readonly text: (text: string) => SafeText;
 	/** Redacts one or more YAML documents, such as a manifest or values, preserving their layout. */
 	readonly yaml: (text: string) => string;
 	/** Redacts JSON values and preserves keys. `path` is the value's own path, such as `config` or `values`. */

@@ -1,4 +1,4 @@
-import {addedWords, harmlessBefore, referenceKinds, secretEndings, secretHeads, secretKeyKinds, structuralWords, weakHeads} from './secret-words.ts';
+import {neutralKeySuffixes, harmlessPrefixesByNoun, secretReferencePrefixes, sensitiveSuffixPattern, sensitiveNouns, sensitiveKeyQualifiers, metadataKeySuffixes, possiblySensitiveNouns} from './secret-words.ts';
 
 /**
  * How the value under a key is treated.
@@ -10,20 +10,20 @@ import {addedWords, harmlessBefore, referenceKinds, secretEndings, secretHeads, 
  * - `connection`: a connection string or webhook URL, whose host stays readable.
  * - `none`: not sensitive.
  */
-export type NameClass = 'secret' | 'ambiguous' | 'weak' | 'reference' | 'key-name' | 'connection' | 'none';
+export type KeySensitivity = 'secret' | 'ambiguous' | 'weak' | 'reference' | 'key-name' | 'connection' | 'none';
 
 /** Caching pays off because a cluster has few distinct key names. */
-const remembering = <T>(make: (name: string) => T): ((name: string) => T) => {
-	const known = new Map<string, T>();
+const memoizeByName = <T>(compute: (name: string) => T): ((name: string) => T) => {
+	const cache = new Map<string, T>();
 	return name => {
-		let result = known.get(name);
+		let result = cache.get(name);
 		if (result === undefined) {
-			if (known.size > 20_000) {
-				known.clear();
+			if (cache.size > 20_000) {
+				cache.clear();
 			}
 
-			result = make(name);
-			known.set(name, result);
+			result = compute(name);
+			cache.set(name, result);
 		}
 
 		return result;
@@ -31,84 +31,84 @@ const remembering = <T>(make: (name: string) => T): ((name: string) => T) => {
 };
 
 /** Splits a key such as `apiKey`, `API_KEY`, `api-key` or `app.api.key` into lowercase words. */
-export const wordsOf: (name: string) => readonly string[] = remembering(name => name
+export const splitKeyIntoWords: (name: string) => readonly string[] = memoizeByName(name => name
 	.slice(0, 200)
 	.replaceAll(/(?<=[\d\p{Lowercase_Letter}])(?=\p{Uppercase_Letter})/gv, ' ')
 	.replaceAll(/(?<=\p{Uppercase_Letter})(?=\p{Uppercase_Letter}\p{Lowercase_Letter})/gv, ' ')
 	.toLowerCase()
 	.match(/\p{Lowercase_Letter}+|\d+/gv) ?? []);
 
-const digits = /^\d+$/v;
+const digitsOnlyPattern = /^\d+$/v;
 
 /** Drops trailing numbers and qualifiers such as `base64`, so that the key's main noun comes last. */
-const upToHead = (words: readonly string[]): readonly string[] => {
+const dropTrailingQualifiers = (words: readonly string[]): readonly string[] => {
 	let end = words.length;
-	while (end > 1 && (digits.test(words[end - 1] ?? '') || addedWords.has(words[end - 1] ?? ''))) {
+	while (end > 1 && (digitsOnlyPattern.test(words[end - 1] ?? '') || neutralKeySuffixes.has(words[end - 1] ?? ''))) {
 		end--;
 	}
 
 	return words.slice(0, end);
 };
 
-const isSecretWord = (word: string): boolean => secretHeads.has(word) || secretEndings.test(word);
+const isSecretWord = (word: string): boolean => sensitiveNouns.has(word) || sensitiveSuffixPattern.test(word);
 
-const classOfKey = (before: string): NameClass => {
-	if (before === 'secret') {
+const classifyKeyQualifier = (previousWord: string): KeySensitivity => {
+	if (previousWord === 'secret') {
 		return 'key-name';
 	}
 
-	if (secretKeyKinds.has(before)) {
+	if (sensitiveKeyQualifiers.has(previousWord)) {
 		return 'secret';
 	}
 
-	return isSecretWord(before) ? 'key-name' : 'none';
+	return isSecretWord(previousWord) ? 'key-name' : 'none';
 };
 
-const classOfHead = (head: string, before: string, earlier: readonly string[]): NameClass => {
-	if (harmlessBefore.get(head)?.has(before) === true) {
+const classifyMainNoun = (noun: string, previousWord: string, precedingWords: readonly string[]): KeySensitivity => {
+	if (harmlessPrefixesByNoun.get(noun)?.has(previousWord) === true) {
 		return 'none';
 	}
 
-	if (head === 'key' || head === 'keys') {
-		return classOfKey(before);
+	if (noun === 'key' || noun === 'keys') {
+		return classifyKeyQualifier(previousWord);
 	}
 
-	const isString = ['dsn', 'connstr', 'connectionstring'].includes(head) || (['connection', 'conn'].includes(before) && ['string', 'str'].includes(head));
-	if (isString || head === 'webhook' || (['url', 'uri'].includes(head) && ['webhook', 'hook'].includes(before))) {
+	const isConnectionString = ['dsn', 'connstr', 'connectionstring'].includes(noun) || (['connection', 'conn'].includes(previousWord) && ['string', 'str'].includes(noun));
+	if (isConnectionString || noun === 'webhook' || (['url', 'uri'].includes(noun) && ['webhook', 'hook'].includes(previousWord))) {
 		return 'connection';
 	}
 
-	if (head === 'id' && before === 'secret') {
+	if (noun === 'id' && previousWord === 'secret') {
 		return 'weak';
 	}
 
-	if ((head === 'secret' || head === 'secrets') && earlier.some(word => referenceKinds.has(word))) {
+	if ((noun === 'secret' || noun === 'secrets') && precedingWords.some(word => secretReferencePrefixes.has(word))) {
 		return 'reference';
 	}
 
-	if (['secret', 'credential', 'credentials', 'cred', 'creds', 'token'].includes(head)) {
+	if (['secret', 'credential', 'credentials', 'cred', 'creds', 'token'].includes(noun)) {
 		return 'ambiguous';
 	}
 
-	if (isSecretWord(head)) {
+	if (isSecretWord(noun)) {
 		return 'secret';
 	}
 
-	return weakHeads.has(head) ? 'weak' : 'none';
+	return possiblySensitiveNouns.has(noun) ? 'weak' : 'none';
 };
 
-const classify = (name: string): NameClass => {
-	const all = wordsOf(name);
-	const whole = classOfHead(all.at(-1) ?? '', all.at(-2) ?? '', all.slice(0, -1));
-	if (whole !== 'none') {
-		return whole;
+const classifyKeyWords = (name: string): KeySensitivity => {
+	const allWords = splitKeyIntoWords(name);
+	const lastWordSensitivity = classifyMainNoun(allWords.at(-1) ?? '', allWords.at(-2) ?? '', allWords.slice(0, -1));
+	if (lastWordSensitivity !== 'none') {
+		return lastWordSensitivity;
 	}
 
-	const words = upToHead(all);
-	const head = words.at(-1) ?? '';
-	const found = words.length === all.length ? 'none' : classOfHead(head, words.at(-2) ?? '', words.slice(0, -1));
-	if (found !== 'none' || structuralWords.has(all.at(-1) ?? '')) {
-		return found;
+	const words = dropTrailingQualifiers(allWords);
+	const noun = words.at(-1) ?? '';
+	const sensitivity = words.length === allWords.length ? 'none' : classifyMainNoun(noun, words.at(-2) ?? '', words.slice(0, -1));
+	if (sensitivity !== 'none' || metadataKeySuffixes.has(allWords.at(-1) ?? '')) {
+		return sensitivity;
 	}
 
 	// The main noun can also come first, as in `PASSWORD_ADMIN` and `TOKEN_GITHUB`.
@@ -123,12 +123,12 @@ const classify = (name: string): NameClass => {
  * The environment variable `SECRET_KEY` holds a secret, whereas the chart value `secretKey` often names a key in a
  * Secret.
  */
-const classifySpelling = (name: string): NameClass => {
-	const found = classify(name);
-	return found === 'key-name' && /secret/iv.test(name) && name === name.toUpperCase() ? 'secret' : found;
+const classifyKeyWithCase = (name: string): KeySensitivity => {
+	const sensitivity = classifyKeyWords(name);
+	return sensitivity === 'key-name' && /secret/iv.test(name) && name === name.toUpperCase() ? 'secret' : sensitivity;
 };
 
-export const nameClass: (name: string) => NameClass = remembering(name => name.length > 200 ? 'none' : classifySpelling(name));
+export const getKeySensitivity: (name: string) => KeySensitivity = memoizeByName(name => name.length > 200 ? 'none' : classifyKeyWithCase(name));
 
 /** A fast prefilter for keys that might be sensitive. Set `lastIndex` before each use. */
-export const secretHint = /pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giv;
+export const sensitiveKeyHintPattern = /pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giv;

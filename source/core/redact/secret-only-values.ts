@@ -1,13 +1,13 @@
 import type {JsonValue, Release} from '../record/types.ts';
-import {textOfBase64} from './base64.ts';
-import {documentsOf} from './documents.ts';
-import {formsOf} from './forms.ts';
-import {treeOfJson} from './json-tree.ts';
-import {pathInObject, root, type Place} from './place.ts';
-import {isNumber, isPlainLink, isSwitch, isWordy} from './plain-values.ts';
+import {decodeBase64Text} from './base64.ts';
+import {splitAtDocumentMarkers} from './documents.ts';
+import {listSecretEncodings} from './forms.ts';
+import {buildJsonTree} from './json-tree.ts';
+import {getPathInResource, createRootLocation, type NodeLocation} from './place.ts';
+import {isNumericText, isPlainLink, isToggleValue, hasOnlyPlainWords} from './plain-values.ts';
 import {isPortField} from './verdict.ts';
-import {leaves} from './walk.ts';
-import {readYaml} from './yaml-tree.ts';
+import {walkScalars} from './walk.ts';
+import {parseYamlTree} from './yaml-tree.ts';
 
 type SecretOnlyValue = {
 	readonly path: readonly string[];
@@ -19,28 +19,28 @@ type SecretOnlyValue = {
 /** Shorter values occur in any configuration file by chance, so they must match a whole Secret value. */
 const minEmbeddedLength = 4;
 
-const mentionsSecretKind = /kind["']?\s*:\s*["']?Secret\b/v;
-const hostAndPort = /^[\-0-9a-z]+(?:\.[\-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/v;
+const secretKindFieldPattern = /kind["']?\s*:\s*["']?Secret\b/v;
+const hostAndPortPattern = /^[\-0-9a-z]+(?:\.[\-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/v;
 
 /** Undoes the indentation and line folding of `indent` and `toYaml`. */
 const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/gv, ' ').trim();
 
-const scalarsIn = (yaml: string) => readYaml(yaml).documents.flatMap(tree => [...leaves(tree, root())]);
+const listYamlScalars = (yaml: string) => parseYamlTree(yaml).documents.flatMap(tree => [...walkScalars(tree, createRootLocation())]);
 
 /** Separates the decoded data of a release's Secrets from everything else that it renders. */
 const splitRenderedText = ({manifest, hooks}: Release): {secretData: string[]; otherText: string[]} => {
 	const secretData: string[] = [];
 	const otherText: string[] = [];
-	for (const document of [manifest, ...hooks.map(hook => hook.manifest)].flatMap(text => documentsOf(text))) {
-		if (!mentionsSecretKind.test(document)) {
+	for (const document of [manifest, ...hooks.map(hook => hook.manifest)].flatMap(text => splitAtDocumentMarkers(text))) {
+		if (!secretKindFieldPattern.test(document)) {
 			otherText.push(document);
 			continue;
 		}
 
-		for (const [{text}, place] of scalarsIn(document)) {
-			const [field, key = ''] = pathInObject(place);
-			if (place.object?.kind === 'Secret' && (field === 'data' || field === 'stringData')) {
-				secretData.push(text, field === 'data' ? textOfBase64(text) ?? '' : '');
+		for (const [{text}, location] of listYamlScalars(document)) {
+			const [field, key = ''] = getPathInResource(location);
+			if (location.object?.kind === 'Secret' && (field === 'data' || field === 'stringData')) {
+				secretData.push(text, field === 'data' ? decodeBase64Text(text) ?? '' : '');
 				otherText.push(key);
 			} else {
 				otherText.push(text);
@@ -64,7 +64,7 @@ const containsToken = (text: string, token: string): boolean => {
 
 /** Finds a value as written, quoted, encoded, or with its `{{ }}` actions expanded by `tpl`. */
 const isRenderedIn = (rendered: string, value: string): boolean => {
-	const {plain, encoded} = formsOf(value);
+	const {plain, encoded} = listSecretEncodings(value);
 	if ([...plain, ...encoded].map(form => collapseWhitespace(form)).some(form => form !== '' && containsToken(rendered, form))) {
 		return true;
 	}
@@ -74,13 +74,13 @@ const isRenderedIn = (rendered: string, value: string): boolean => {
 };
 
 /** A path of plain words can still be a credential, such as an ntfy topic, so the link must also look public. */
-const isPublicLink = (text: string, {path}: Place): boolean => isPlainLink(text)
+const isPublicLink = (text: string, {path}: NodeLocation): boolean => isPlainLink(text)
 	&& (/^https?:\/\/[^\/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/v.test(text) || /docs|documentation|runbook|dashboard|homepage|link/iv.test(path.at(-1) ?? ''));
 
-const isDistinctive = (text: string): boolean => !hostAndPort.test(text) && (text.length >= 16 || (text.length >= 8 && !isWordy(text) && !isNumber(text)));
+const isDistinctive = (text: string): boolean => !hostAndPortPattern.test(text) && (text.length >= 16 || (text.length >= 8 && !hasOnlyPlainWords(text) && !isNumericText(text)));
 
-const candidatesIn = (values: JsonValue): SecretOnlyValue[] => [...leaves(treeOfJson(values), root())]
-	.filter(([{text, kind}, place]) => kind !== 'other' && !isSwitch(text) && !isPortField(text, place) && !isPublicLink(text, place))
+const listCandidateValues = (values: JsonValue): SecretOnlyValue[] => [...walkScalars(buildJsonTree(values), createRootLocation())]
+	.filter(([{text, kind}, location]) => kind !== 'other' && !isToggleValue(text) && !isPortField(text, location) && !isPublicLink(text, location))
 	.map(([{text}, {path}]) => ({path, text, isDistinctive: isDistinctive(text)}));
 
 /** Finds the values that a chart rendered into Secrets and into no other resource, whatever their key or shape. */
@@ -93,8 +93,8 @@ export const findSecretOnlyValues = (release: Release): readonly SecretOnlyValue
 	const secrets = collapseWhitespace(secretData.join('\n'));
 	const others = collapseWhitespace(otherText.join('\n'));
 	// Charts ship whole configuration files as defaults. Their ordinary words and paths are not credentials.
-	const defaults = candidatesIn(release.chartValues).filter(value => value.isDistinctive && !isWordy(value.text));
-	return [...candidatesIn(release.config), ...defaults].filter(({text}) => {
+	const defaults = listCandidateValues(release.chartValues).filter(value => value.isDistinctive && !hasOnlyPlainWords(value.text));
+	return [...listCandidateValues(release.config), ...defaults].filter(({text}) => {
 		const isInSecret = text.length < minEmbeddedLength ? secretData.includes(text) : isRenderedIn(secrets, text);
 		return isInSecret && !containsToken(others, collapseWhitespace(text));
 	});

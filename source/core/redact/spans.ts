@@ -1,17 +1,17 @@
 /** A range of text that contains a secret, in UTF-16 code units with `end` exclusive. `secret` is the decoded value. */
-export type Span = {
+export type SecretSpan = {
 	readonly start: number;
 	readonly end: number;
 	readonly secret: string;
 };
 
 /** Sorts spans and merges those that overlap. */
-const mergeSpans = (text: string, spans: readonly Span[]): Span[] => {
+const mergeSecretSpans = (text: string, spans: readonly SecretSpan[]): SecretSpan[] => {
 	if (spans.length < 2) {
 		return [...spans];
 	}
 
-	const merged: Span[] = [];
+	const merged: SecretSpan[] = [];
 	for (const span of spans.toSorted((a, b) => a.start === b.start ? b.end - a.end : a.start - b.start)) {
 		const last = merged.at(-1);
 		if (last === undefined || span.start >= last.end) {
@@ -25,7 +25,7 @@ const mergeSpans = (text: string, spans: readonly Span[]): Span[] => {
 };
 
 /** Returns the fingerprint followed by a `⋮` on each further line, which preserves line numbers. */
-export const coverOf = (hidden: string, fingerprint: string): string => {
+export const formatMask = (hidden: string, fingerprint: string): string => {
 	if (!hidden.includes('\n')) {
 		return fingerprint;
 	}
@@ -41,13 +41,13 @@ export const coverOf = (hidden: string, fingerprint: string): string => {
 	return lines.join('\n');
 };
 
-export const coverSpans = (text: string, spans: readonly Span[], fingerprintOf: (secret: string) => string): string => {
-	let covered = '';
+export const maskSpans = (text: string, spans: readonly SecretSpan[], getFingerprint: (secret: string) => string): string => {
+	let masked = '';
 	let from = 0;
-	for (const {start, end, secret} of mergeSpans(text, spans)) {
-		covered += text.slice(from, start) + coverOf(text.slice(start, end), fingerprintOf(secret));
+	for (const {start, end, secret} of mergeSecretSpans(text, spans)) {
+		masked += text.slice(from, start) + formatMask(text.slice(start, end), getFingerprint(secret));
 		from = end;
 	}
 
-	return from === 0 ? text : covered + text.slice(from);
+	return from === 0 ? text : masked + text.slice(from);
 };

@@ -1,8 +1,8 @@
-import {isReadable, textOfBase64} from './base64.ts';
-import type {Span} from './spans.ts';
+import {isPrintableText, decodeBase64Text} from './base64.ts';
+import type {SecretSpan} from './spans.ts';
 
 /** A recognizable token format. `hints` are substrings checked first, so that most text skips the pattern. */
-type Shape = {
+type TokenFormat = {
 	readonly hints: readonly string[];
 	/** The entire match is the secret, so any required context must be in lookarounds. */
 	readonly pattern: RegExp;
@@ -10,15 +10,15 @@ type Shape = {
 	readonly accepts?: (match: string) => boolean;
 };
 
-const isBasicLogin = (digits: string): boolean => {
-	const login = textOfBase64(digits);
-	return login !== null && login.includes(':') && isReadable(login);
+const isBasicAuthCredential = (base64: string): boolean => {
+	const login = decodeBase64Text(base64);
+	return login !== null && login.includes(':') && isPrintableText(login);
 };
 
-const isBearer = (token: string): boolean => token.length >= 20 || /[\d+.\/=~]/v.test(token);
+const looksLikeBearerToken = (token: string): boolean => token.length >= 20 || /[\d+.\/=~]/v.test(token);
 
 /** Token formats as documented by their vendors. */
-const shapes: readonly Shape[] = [
+const tokenFormats: readonly TokenFormat[] = [
 	{hints: ['eyJ'], pattern: /(?<![\w\-])eyJ[\w\-]{10,}\.[\w\-]{4,}(?:\.[\w\-]*)*/gv},
 	{hints: ['AKIA', 'ASIA', 'ABIA', 'ACCA'], pattern: /(?<![0-9A-Z])A(?:KIA|SIA|BIA|CCA)[2-7A-Z]{16}(?![0-9A-Z])/gv},
 	{hints: ['gho_', 'ghp_', 'ghs_', 'ghu_', 'ghr_'], pattern: /gh[oprsu]_[0-9A-Za-z]{16,}/gv},
@@ -47,14 +47,14 @@ const shapes: readonly Shape[] = [
 	{hints: ['$apr1$', '$1$', '$5$', '$6$', '$y$', '$argon2', '$pbkdf2', '$scrypt$'], pattern: /\$(?:apr1|[156y]|argon2i?d?|pbkdf2[\w\-]*|scrypt)\$[\w$+,\-.\/=]{8,}/gv},
 	{hints: ['{SHA', '{SSHA', '{MD5', '{CRYPT'], pattern: /(?<=\{(?:S?SHA(?:256|512)?|S?MD5|CRYPT)\})[\w$+\-.\/=]{8,}/gv},
 	{hints: ['SCRAM-SHA-'], pattern: /(?<=SCRAM-SHA-(?:1|256|512)\$\d{3,7}:)[\w$+\-\/:=]{20,}/gv},
-	{hints: ['earer '], pattern: /(?<=\b[Bb]earer {1,8})[\w+\-.\/=~]{8,}/gv, accepts: isBearer},
-	{hints: ['asic '], pattern: /(?<=\b[Bb]asic {1,8})[+\/0-9A-Za-z]{6,}={0,2}/gv, accepts: isBasicLogin},
+	{hints: ['earer '], pattern: /(?<=\b[Bb]earer {1,8})[\w+\-.\/=~]{8,}/gv, accepts: looksLikeBearerToken},
+	{hints: ['asic '], pattern: /(?<=\b[Bb]asic {1,8})[+\/0-9A-Za-z]{6,}={0,2}/gv, accepts: isBasicAuthCredential},
 	{hints: ['sig='], pattern: /(?<=[&;?]sig=)[\w%+\-\/=]{20,}/gv},
 	{hints: ['PuTTY-User-Key-File', 'Private-Lines:'], pattern: /(?<=Private-Lines: \d{1,3}\n)(?:[+\/0-9=A-Za-z]{4,}\n?)+/gv},
 ];
 
-const spansOfShape = (text: string, {pattern, accepts}: Shape): Span[] => {
-	const spans: Span[] = [];
+const matchTokenFormat = (text: string, {pattern, accepts}: TokenFormat): SecretSpan[] => {
+	const spans: SecretSpan[] = [];
 	for (const {0: match, index} of text.matchAll(pattern)) {
 		if (accepts?.(match) !== false) {
 			spans.push({start: index, end: index + match.length, secret: match});
@@ -64,8 +64,8 @@ const spansOfShape = (text: string, {pattern, accepts}: Shape): Span[] => {
 	return spans;
 };
 
-const anyHint = new RegExp(shapes.flatMap(({hints}) => hints).map(hint => hint.replaceAll(/[$.\/\{]/gv, String.raw`\$&`)).join('|'), 'v');
+const tokenHintPattern = new RegExp(tokenFormats.flatMap(({hints}) => hints).map(hint => hint.replaceAll(/[$.\/\{]/gv, String.raw`\$&`)).join('|'), 'v');
 
-export const findTokens = (text: string): Span[] => anyHint.test(text)
-	? shapes.flatMap(shape => shape.hints.some(hint => text.includes(hint)) ? spansOfShape(text, shape) : [])
+export const findKnownFormatTokens = (text: string): SecretSpan[] => tokenHintPattern.test(text)
+	? tokenFormats.flatMap(format => format.hints.some(hint => text.includes(hint)) ? matchTokenFormat(text, format) : [])
 	: [];

@@ -1,4 +1,4 @@
-export type Leaf = {
+export type ScalarNode = {
 	readonly type: 'leaf';
 	readonly text: string;
 	readonly kind: 'string' | 'number' | 'other';
@@ -7,17 +7,17 @@ export type Leaf = {
 };
 
 /** A minimal tree that lets YAML and JSON share the same redaction rules. */
-export type Tree =
-	| Leaf
-	| {readonly type: 'map'; readonly entries: ReadonlyArray<readonly [key: string, value: Tree]>}
-	| {readonly type: 'list'; readonly items: readonly Tree[]};
+export type DocumentNode =
+	| ScalarNode
+	| {readonly type: 'map'; readonly entries: ReadonlyArray<readonly [key: string, value: DocumentNode]>}
+	| {readonly type: 'list'; readonly items: readonly DocumentNode[]};
 
 /** Returns the text of the scalar at this key path, or null if there is none. */
-export const leafAt = (tree: Tree, ...keys: readonly string[]): string | null => {
-	let at: Tree | undefined = tree;
+export const getScalarText = (tree: DocumentNode, ...keys: readonly string[]): string | null => {
+	let node: DocumentNode | undefined = tree;
 	for (const key of keys) {
-		at = at?.type === 'map' ? at.entries.find(([name]) => name === key)?.[1] : undefined;
+		node = node?.type === 'map' ? node.entries.find(([name]) => name === key)?.[1] : undefined;
 	}
 
-	return at?.type === 'leaf' ? at.text : null;
+	return node?.type === 'leaf' ? node.text : null;
 };

@@ -1,38 +1,38 @@
-import {enterItem, enterKey, enterMap, type Place} from './place.ts';
-import type {Leaf, Tree} from './tree.ts';
+import {getListItemLocation, getFieldLocation, getMappingLocation, type NodeLocation} from './place.ts';
+import type {ScalarNode, DocumentNode} from './tree.ts';
 
-type Spot = readonly [tree: Tree, place: Place];
+type LocatedNode = readonly [tree: DocumentNode, place: NodeLocation];
 
-function * partsOf(tree: Exclude<Tree, Leaf>, place: Place): Generator<Spot, void> {
+function * iterateChildNodes(tree: Exclude<DocumentNode, ScalarNode>, location: NodeLocation): Generator<LocatedNode, void> {
 	if (tree.type === 'list') {
 		for (const [index, item] of tree.items.entries()) {
-			yield [item, enterItem(place, tree.items[index - 1])];
+			yield [item, getListItemLocation(location, tree.items[index - 1])];
 		}
 
 		return;
 	}
 
-	const inside = enterMap(tree, place);
+	const mappingLocation = getMappingLocation(tree, location);
 	for (const [key, value] of tree.entries) {
-		yield [value, enterKey(tree, inside, key)];
+		yield [value, getFieldLocation(tree, mappingLocation, key)];
 	}
 }
 
 /** Yields every scalar with its location, in document order. */
-export function * leaves(tree: Tree, place: Place): Generator<readonly [leaf: Leaf, place: Place], void> {
-	const open = [[[tree, place] as Spot].values()] as Array<Iterator<Spot, unknown>>;
-	for (let last = open.at(-1); last !== undefined; last = open.at(-1)) {
+export function * walkScalars(tree: DocumentNode, location: NodeLocation): Generator<readonly [leaf: ScalarNode, place: NodeLocation], void> {
+	const stack = [[[tree, location] as LocatedNode].values()] as Array<Iterator<LocatedNode, unknown>>;
+	for (let last = stack.at(-1); last !== undefined; last = stack.at(-1)) {
 		const step = last.next();
 		if (step.done === true) {
-			open.pop();
+			stack.pop();
 			continue;
 		}
 
-		const [part, at] = step.value;
-		if (part.type === 'leaf') {
-			yield [part, at];
+		const [node, nodeLocation] = step.value;
+		if (node.type === 'leaf') {
+			yield [node, nodeLocation];
 		} else {
-			open.push(partsOf(part, at));
+			stack.push(iterateChildNodes(node, nodeLocation));
 		}
 	}
 }

@@ -1,2 +1,2 @@
 /** Parses a whitespace-separated list of words. */
-export const wordList = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/v));
+export const parseWordSet = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/v));

@@ -1,84 +1,84 @@
 import {CST, Lexer, Parser} from 'yaml';
-import type {Leaf, Tree} from './tree.ts';
+import type {ScalarNode, DocumentNode} from './tree.ts';
 
 /** The source range and quoting style of a YAML scalar. */
-export type Scalar = {
+export type ScalarRange = {
 	readonly start: number;
 	readonly end: number;
 	readonly style: 'plain' | 'single' | 'double' | 'block';
 };
 
 /** `scalars` is indexed by `ScalarNode.id`. `isBroken` means that the text has a syntax error. */
-type ReadYaml = {
-	readonly documents: readonly Tree[];
-	readonly scalars: readonly Scalar[];
-	readonly comments: readonly Scalar[];
+type ParsedYamlTree = {
+	readonly documents: readonly DocumentNode[];
+	readonly scalars: readonly ScalarRange[];
+	readonly comments: readonly ScalarRange[];
 	readonly isBroken: boolean;
 };
 
-const styles = {
+const scalarStylesByToken = {
 	scalar: 'plain',
 	'single-quoted-scalar': 'single',
 	'double-quoted-scalar': 'double',
 	'block-scalar': 'block',
 } as const;
 
-const number = /^[+\-]?(?:\d[\d_]*(?:\.\d*)?(?:e[+\-]?\d+)?|0x\p{ASCII_Hex_Digit}+|0o[0-7]+)$/iv;
-const constant = /^(?:null|~|true|false|yes|no|on|off|[ny])$/iv;
+const yamlNumberPattern = /^[+\-]?(?:\d[\d_]*(?:\.\d*)?(?:e[+\-]?\d+)?|0x\p{ASCII_Hex_Digit}+|0o[0-7]+)$/iv;
+const yamlBooleanOrNullPattern = /^(?:null|~|true|false|yes|no|on|off|[ny])$/iv;
 
-const kindOf = (text: string, style: Scalar['style']): Leaf['kind'] => {
+const getYamlScalarKind = (text: string, style: ScalarRange['style']): ScalarNode['kind'] => {
 	if (style !== 'plain') {
 		return 'string';
 	}
 
-	if (constant.test(text)) {
+	if (yamlBooleanOrNullPattern.test(text)) {
 		return 'other';
 	}
 
-	return number.test(text) ? 'number' : 'string';
+	return yamlNumberPattern.test(text) ? 'number' : 'string';
 };
 
-const isOpen = (source: string, quote: string): boolean => source.length < 2 || !source.endsWith(quote);
+const isUnterminatedQuote = (source: string, quote: string): boolean => source.length < 2 || !source.endsWith(quote);
 
-type Item = {readonly start?: readonly CST.SourceToken[]; readonly key?: CST.Token | null; readonly sep?: readonly CST.SourceToken[]; readonly value?: CST.Token};
+type YamlCollectionItem = {readonly start?: readonly CST.SourceToken[]; readonly key?: CST.Token | null; readonly sep?: readonly CST.SourceToken[]; readonly value?: CST.Token};
 
 /** A document nested more deeply is treated as malformed. */
-const deepest = 500;
+const maxYamlTreeDepth = 500;
 
-const empty: Tree = {type: 'list', items: []};
+const emptyNode: DocumentNode = {type: 'list', items: []};
 
 /** A mapping that starts on the line of its own key, which YAML forbids. */
-const isMisplaced = ({sep = [], value}: Item): boolean => value?.type === 'block-map' && sep.length > 0 && sep.every(({type}) => type !== 'newline' && type !== 'comment');
+const isMisplacedMapping = ({sep = [], value}: YamlCollectionItem): boolean => value?.type === 'block-map' && sep.length > 0 && sep.every(({type}) => type !== 'newline' && type !== 'comment');
 
 /** Returns the offset after the block scalar's header. */
-const bodyStart = (token: CST.BlockScalar): number => {
+const findBlockBodyStart = (token: CST.BlockScalar): number => {
 	const last = token.props.findLast(prop => 'source' in prop);
 	return last === undefined || !('source' in last) ? token.offset : last.offset + last.source.length;
 };
 
 /** Finds everything that looks like a YAML anchor, without parsing. */
-export const anchorsIn = (text: string): ReadonlySet<string> => new Set(Array.from(text.matchAll(/&(?<name>[^\s,\[\]\{\}]+)/gv), ({groups}) => groups!['name']!));
+export const findAnchorNames = (text: string): ReadonlySet<string> => new Set(Array.from(text.matchAll(/&(?<name>[^\s,\[\]\{\}]+)/gv), ({groups}) => groups!['name']!));
 
 /**
  * Converts YAML tokens to trees while collecting scalar ranges, comments and syntax errors. `anchors` lists the valid
  * alias targets.
  */
-const createReader = (anchors: ReadonlySet<string>) => {
-	const scalars: Scalar[] = [];
-	const comments: Scalar[] = [];
+const createYamlTreeReader = (anchors: ReadonlySet<string>) => {
+	const scalars: ScalarRange[] = [];
+	const comments: ScalarRange[] = [];
 	let isBroken = false;
 	let depth = 0;
 
-	const complain = (): void => {
+	const markMalformed = (): void => {
 		isBroken = true;
 	};
 
-	const giveUp = (): Tree => {
-		complain();
-		return empty;
+	const skipMalformedNode = (): DocumentNode => {
+		markMalformed();
+		return emptyNode;
 	};
 
-	const note = (tokens: readonly CST.Token[] | undefined): void => {
+	const collectComments = (tokens: readonly CST.Token[] | undefined): void => {
 		for (const token of tokens ?? []) {
 			if (token.type === 'comment') {
 				comments.push({start: token.offset, end: token.offset + token.source.length, style: 'plain'});
@@ -86,23 +86,23 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		}
 	};
 
-	const readScalar = (token: CST.FlowScalar | CST.BlockScalar): Tree => {
+	const readScalar = (token: CST.FlowScalar | CST.BlockScalar): DocumentNode => {
 		if (token.type === 'alias') {
 			// An alias without a matching anchor is really a value that starts with `*`.
 			isBroken ||= !anchors.has(token.source.slice(1));
-			return empty;
+			return emptyNode;
 		}
 
-		const style = styles[token.type];
-		isBroken ||= (style === 'single' && isOpen(token.source, '\'')) || (style === 'double' && isOpen(token.source, '"'));
-		note(token.type === 'block-scalar' ? token.props : token.end);
-		const start = token.type === 'block-scalar' ? bodyStart(token) : token.offset;
-		const text = CST.resolveAsScalar(token, false, complain).value;
+		const style = scalarStylesByToken[token.type];
+		isBroken ||= (style === 'single' && isUnterminatedQuote(token.source, '\'')) || (style === 'double' && isUnterminatedQuote(token.source, '"'));
+		collectComments(token.type === 'block-scalar' ? token.props : token.end);
+		const start = token.type === 'block-scalar' ? findBlockBodyStart(token) : token.offset;
+		const text = CST.resolveAsScalar(token, false, markMalformed).value;
 		scalars.push({start, end: start + token.source.length, style});
-		return {type: 'leaf', text, kind: kindOf(text, style), id: scalars.length - 1};
+		return {type: 'leaf', text, kind: getYamlScalarKind(text, style), id: scalars.length - 1};
 	};
 
-	function keyOf(token: CST.Token | null | undefined): string {
+	function readKey(token: CST.Token | null | undefined): string {
 		if (token === null || token === undefined) {
 			return '';
 		}
@@ -113,22 +113,22 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		}
 
 		isBroken ||= token.type === 'alias' && !anchors.has(token.source.slice(1));
-		const key = CST.resolveAsScalar(token, false, complain);
+		const key = CST.resolveAsScalar(token, false, markMalformed);
 		isBroken ||= key?.type === 'PLAIN' && 'source' in token && token.source.includes('\n');
 		return key?.value ?? '';
 	}
 
 	/** Reads a mapping or list. A flow sequence may contain key/value pairs without braces. */
-	function readItems(items: readonly Item[], isMap: boolean): Tree {
-		const entries: Array<readonly [string, Tree]> = [];
+	function readItems(items: readonly YamlCollectionItem[], isMap: boolean): DocumentNode {
+		const entries: Array<readonly [string, DocumentNode]> = [];
 		for (const item of items) {
-			note(item.start);
-			note(item.sep);
-			isBroken ||= isMisplaced(item);
+			collectComments(item.start);
+			collectComments(item.sep);
+			isBroken ||= isMisplacedMapping(item);
 			const hasKey = item.key !== undefined || item.sep !== undefined;
 			isBroken ||= isMap && !hasKey && item.value !== undefined;
-			const key = keyOf(item.key);
-			const value = item.value === undefined ? empty : read(item.value);
+			const key = readKey(item.key);
+			const value = item.value === undefined ? emptyNode : read(item.value);
 			if (hasKey && !isMap) {
 				entries.push(['', {type: 'map', entries: [[key, value]]}]);
 			} else if (hasKey || item.value !== undefined) {
@@ -139,20 +139,20 @@ const createReader = (anchors: ReadonlySet<string>) => {
 		return isMap ? {type: 'map', entries} : {type: 'list', items: entries.map(([, value]) => value)};
 	}
 
-	function readFlow(token: CST.FlowCollection): Tree {
-		note(token.end);
+	function readFlow(token: CST.FlowCollection): DocumentNode {
+		collectComments(token.end);
 		isBroken ||= token.end.every(({type}) => type !== 'flow-map-end' && type !== 'flow-seq-end');
 		return readItems(token.items, token.start.type === 'flow-map-start');
 	}
 
-	function read(token: CST.Token): Tree {
+	function read(token: CST.Token): DocumentNode {
 		depth++;
-		const tree = depth > deepest ? giveUp() : readToken(token);
+		const tree = depth > maxYamlTreeDepth ? skipMalformedNode() : readToken(token);
 		depth--;
 		return tree;
 	}
 
-	function readToken(token: CST.Token): Tree {
+	function readToken(token: CST.Token): DocumentNode {
 		switch (token.type) {
 			case 'alias':
 			case 'scalar':
@@ -172,33 +172,33 @@ const createReader = (anchors: ReadonlySet<string>) => {
 			}
 
 			default: {
-				return giveUp();
+				return skipMalformedNode();
 			}
 		}
 	}
 
-	function readTop(token: CST.Token): Tree {
+	function readTopLevelToken(token: CST.Token): DocumentNode {
 		if (token.type === 'document') {
-			note(token.start);
-			note(token.end);
-			const tree = token.value === undefined ? empty : read(token.value);
+			collectComments(token.start);
+			collectComments(token.end);
+			const tree = token.value === undefined ? emptyNode : read(token.value);
 			// A document that is a single scalar is probably plain text rather than YAML.
 			isBroken ||= tree.type === 'leaf';
 			return tree;
 		}
 
-		note([token]);
+		collectComments([token]);
 		isBroken ||= token.type === 'error';
-		return empty;
+		return emptyNode;
 	}
 
-	return {readTop, result: () => ({scalars, comments, isBroken})};
+	return {readTop: readTopLevelToken, result: () => ({scalars, comments, isBroken})};
 };
 
-function * tokensOf(text: string): Generator<CST.Token, void> {
+function * tokenizeYaml(text: string): Generator<CST.Token, void> {
 	const parser = new Parser();
-	for (const piece of new Lexer().lex(text)) {
-		yield * parser.next(piece);
+	for (const lexeme of new Lexer().lex(text)) {
+		yield * parser.next(lexeme);
 	}
 
 	yield * parser.end();
@@ -208,10 +208,10 @@ function * tokensOf(text: string): Generator<CST.Token, void> {
  * Parses YAML at the token level, because Helm accepts duplicate keys and unknown tags, and invalid manifests must be
  * displayed too.
  */
-export function readYaml(text: string): ReadYaml {
-	const reader = createReader(anchorsIn(text));
-	const documents: Tree[] = [];
-	for (const token of tokensOf(text)) {
+export function parseYamlTree(text: string): ParsedYamlTree {
+	const reader = createYamlTreeReader(findAnchorNames(text));
+	const documents: DocumentNode[] = [];
+	for (const token of tokenizeYaml(text)) {
 		documents.push(reader.readTop(token));
 	}
 

@@ -1,7 +1,7 @@
 import type {JournalEntry} from '../journal/journal-text.ts';
 
 /** One helm-triage action, assembled from its journal entries. `person` is the user who ran it. */
-export type Act = {
+export type AuditEntry = {
 	/** The start time, in RFC 3339 UTC. */
 	readonly began: string;
 	/** Null if the action is still running or its process was killed. */
@@ -29,7 +29,7 @@ export type Act = {
 };
 
 /** Returns the action's result, or its last step if no result was recorded. */
-export const actEnd = ({result, steps}: Pick<Act, 'result' | 'steps'>): string => {
+export const formatAuditResult = ({result, steps}: Pick<AuditEntry, 'result' | 'steps'>): string => {
 	if (result !== null) {
 		return result;
 	}
@@ -38,10 +38,10 @@ export const actEnd = ({result, steps}: Pick<Act, 'result' | 'steps'>): string =
 	return last === undefined ? 'no result recorded' : `no result recorded after: ${last.step} ${last.result}`;
 };
 
-const begun = ({time, person, action, digest, reason}: JournalEntry, clientDead: string | null): Act => ({
+const startAuditEntry = ({time, person: user, action, digest, reason}: JournalEntry, clientDead: string | null): AuditEntry => ({
 	began: time,
 	ended: null,
-	person,
+	person: user,
 	action,
 	digest,
 	result: null,
@@ -52,23 +52,23 @@ const begun = ({time, person, action, digest, reason}: JournalEntry, clientDead:
 	steps: [],
 });
 
-const isSame = (act: Act, {digest, action}: JournalEntry): boolean => act.ended === null && act.digest === digest && act.action === action;
+const continuesAuditEntry = (auditEntry: AuditEntry, {digest, action}: JournalEntry): boolean => auditEntry.ended === null && auditEntry.digest === digest && auditEntry.action === action;
 
 /** The backup ID is the last segment of a POSIX or Windows path. */
-const idIn = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
+const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 
-const joined = (act: Act, {time, step, result, reason, details}: JournalEntry): Act => step === null
+const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry => step === null
 	? {
-		...act,
+		...auditEntry,
 		ended: time,
 		result,
 		why: reason,
 		...details && {details},
 	}
 	: {
-		...act,
-		backupId: step === 'backup' && result === 'done' ? idIn(reason) : act.backupId,
-		steps: [...act.steps, {
+		...auditEntry,
+		backupId: step === 'backup' && result === 'done' ? getBackupIdFromPath(reason) : auditEntry.backupId,
+		steps: [...auditEntry.steps, {
 			time,
 			step,
 			result,
@@ -77,8 +77,8 @@ const joined = (act: Act, {time, step, result, reason, details}: JournalEntry): 
 	};
 
 /** Converts an action that has only one journal entry, such as revealing or exporting values. */
-const single = (entry: JournalEntry): Act => ({
-	...begun(entry, null),
+const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
+	...startAuditEntry(entry, null),
 	ended: entry.time,
 	result: entry.result,
 	why: entry.reason,
@@ -90,29 +90,29 @@ const single = (entry: JournalEntry): Act => ({
  * An action opens with a `started` entry that has no step, and closes with the next entry that has the same digest and
  * no step. A `client-dead` entry belongs to the action that follows it.
  */
-export const actsOf = (entries: readonly JournalEntry[]): readonly Act[] => {
-	const acts: Act[] = [];
-	const declared = new Map<string | null, string | null>();
+export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly AuditEntry[] => {
+	const auditEntries: AuditEntry[] = [];
+	const clientDeadReasons = new Map<string | null, string | null>();
 	for (const entry of entries) {
 		const {action, digest, step, result, reason} = entry;
 		if (action === 'client-dead') {
-			declared.set(digest, reason);
+			clientDeadReasons.set(digest, reason);
 			continue;
 		}
 
 		if (step === null && result === 'started') {
-			acts.push(begun(entry, declared.get(digest) ?? null));
-			declared.delete(digest);
+			auditEntries.push(startAuditEntry(entry, clientDeadReasons.get(digest) ?? null));
+			clientDeadReasons.delete(digest);
 			continue;
 		}
 
-		const index = digest === null ? -1 : acts.findLastIndex(act => isSame(act, entry));
+		const index = digest === null ? -1 : auditEntries.findLastIndex(auditEntry => continuesAuditEntry(auditEntry, entry));
 		if (index === -1) {
-			acts.push(single(entry));
+			auditEntries.push(createStandaloneAuditEntry(entry));
 		} else {
-			acts[index] = joined(acts[index]!, entry);
+			auditEntries[index] = updateAuditEntry(auditEntries[index]!, entry);
 		}
 	}
 
-	return acts;
+	return auditEntries;
 };

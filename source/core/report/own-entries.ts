@@ -9,9 +9,9 @@ export type JournalScope = {
 };
 
 /** Compares server addresses if both are known, and context names otherwise. */
-export const isOfCluster = ({server, context}: Pick<JournalEntry, 'server' | 'context'>, scope: Pick<JournalScope, 'server' | 'context'>): boolean => server !== null && scope.server !== null
+export const matchesCluster = ({server, context}: Pick<JournalEntry, 'server' | 'context'>, scope: Pick<JournalScope, 'server' | 'context'>): boolean => server !== null && scope.server !== null
 	? server === scope.server
 	: context !== null && context === scope.context;
 
 /** Selects the entries for one release in one cluster. The local journal is shared by all clusters. */
-export const entriesOf = (entries: readonly JournalEntry[], scope: JournalScope): readonly JournalEntry[] => entries.filter(entry => entry.release === `${scope.namespace}/${scope.name}` && isOfCluster(entry, scope));
+export const filterJournalEntries = (entries: readonly JournalEntry[], scope: JournalScope): readonly JournalEntry[] => entries.filter(entry => entry.release === `${scope.namespace}/${scope.name}` && matchesCluster(entry, scope));

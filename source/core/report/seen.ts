@@ -5,10 +5,10 @@ import type {JsonValue} from '../record/types.ts';
 import type {Recommendation, Triage} from '../runbook/types.ts';
 
 /** The backup file that stores the diagnosis made before the action. */
-export const seenFile = '_seen.json';
+export const diagnosisFileName = '_seen.json';
 
 /** A finding as stored in a backup or report. `row` is the rule ID. */
-export type SeenFinding = {
+export type SavedFinding = {
 	readonly row: string;
 	readonly severity: string;
 	readonly confidence: string;
@@ -18,17 +18,17 @@ export type SeenFinding = {
 };
 
 /** The diagnosis of a release at one point in time. Not redacted. */
-export type Seen = {
+export type SavedDiagnosis = {
 	/** RFC 3339 UTC, by this machine's clock. */
 	readonly time: string;
 	readonly verdict: LockVerdict | string;
-	readonly findings: readonly SeenFinding[];
+	readonly findings: readonly SavedFinding[];
 	readonly recommended: {readonly title: string; readonly command: string | null; readonly needs: string | null} | null;
 	/** The recommended rollback target and the revisions that were skipped. */
 	readonly target: Recommendation;
 };
 
-export const seenOf = ({verdict, findings, recommended, target}: Triage, time: string): Seen => ({
+export const toSavedDiagnosis = ({verdict, findings, recommended, target}: Triage, time: string): SavedDiagnosis => ({
 	time,
 	verdict,
 	findings: findings.map(({row, severity, confidence, title, meaning, evidence}) => ({
@@ -43,34 +43,34 @@ export const seenOf = ({verdict, findings, recommended, target}: Triage, time: s
 	target: {revision: target.revision, why: target.why, passedOver: target.passedOver},
 });
 
-export const seenText = (seen: Seen): string => `${JSON.stringify(seen, null, '\t')}\n`;
+export const serializeSavedDiagnosis = (seen: SavedDiagnosis): string => `${JSON.stringify(seen, null, '\t')}\n`;
 
-const areTexts = (value: JsonValue, ...keys: readonly string[]): boolean => isMapping(value) && keys.every(key => typeof value[key] === 'string');
+const hasStringFields = (value: JsonValue, ...keys: readonly string[]): boolean => isMapping(value) && keys.every(key => typeof value[key] === 'string');
 
-const isTextOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
+const isStringOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
 
-const listAt = (value: JsonValue, key: string): readonly JsonValue[] | null => {
+const getArrayField = (value: JsonValue, key: string): readonly JsonValue[] | null => {
 	const list = isMapping(value) ? value[key] ?? null : null;
 	return isList(list) ? list : null;
 };
 
-const isFinding = (value: JsonValue): boolean => areTexts(value, 'row', 'severity', 'confidence', 'title', 'meaning')
-	&& listAt(value, 'evidence')?.every(item => areTexts(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean') === true;
+const isSavedFinding = (value: JsonValue): boolean => hasStringFields(value, 'row', 'severity', 'confidence', 'title', 'meaning')
+	&& getArrayField(value, 'evidence')?.every(item => hasStringFields(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean') === true;
 
 const isNumberOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'number';
 
-const isTarget = (value: JsonValue): boolean => areTexts(value, 'why') && isMapping(value) && isNumberOrNull(value['revision'])
-	&& listAt(value, 'passedOver')?.every(item => areTexts(item, 'why') && isMapping(item) && typeof item['revision'] === 'number') === true;
+const isSavedRollbackTarget = (value: JsonValue): boolean => hasStringFields(value, 'why') && isMapping(value) && isNumberOrNull(value['revision'])
+	&& getArrayField(value, 'passedOver')?.every(item => hasStringFields(item, 'why') && isMapping(item) && typeof item['revision'] === 'number') === true;
 
-const isRecommended = (value: JsonValue): boolean => value === null
-	|| (areTexts(value, 'title') && isMapping(value) && isTextOrNull(value['command']) && isTextOrNull(value['needs']));
+const isSavedRecommendation = (value: JsonValue): boolean => value === null
+	|| (hasStringFields(value, 'title') && isMapping(value) && isStringOrNull(value['command']) && isStringOrNull(value['needs']));
 
 /** Returns null if the file does not have the expected shape, for example after a manual edit. */
-export const readSeen = (text: string): Seen | null => {
+export const parseSavedDiagnosis = (text: string): SavedDiagnosis | null => {
 	const value = parseJson(text);
-	return areTexts(value, 'time', 'verdict') && isMapping(value)
-		&& listAt(value, 'findings')?.every(finding => isFinding(finding)) === true
-		&& isRecommended(value['recommended'] ?? null) && isTarget(value['target'] ?? null)
-		? value as unknown as Seen
+	return hasStringFields(value, 'time', 'verdict') && isMapping(value)
+		&& getArrayField(value, 'findings')?.every(finding => isSavedFinding(finding)) === true
+		&& isSavedRecommendation(value['recommended'] ?? null) && isSavedRollbackTarget(value['target'] ?? null)
+		? value as unknown as SavedDiagnosis
 		: null;
 };

@@ -1,14 +1,14 @@
-import type {Right} from './types.ts';
+import type {Permission} from './types.ts';
 
 /**
  * Matches `User "ci" cannot patch resource "deployments/scale" in API group "apps" in the namespace "shop"` or `… at
  * the cluster scope` (verified on Kubernetes 1.37.2).
  */
-const refusal = /\bUser "(?<user>[^"]+)" cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)" (?:in the namespace "(?<namespace>[^"]+)"|at the cluster scope)/v;
+const rbacDenialPattern = /\bUser "(?<user>[^"]+)" cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)" (?:in the namespace "(?<namespace>[^"]+)"|at the cluster scope)/v;
 
 /** Extracts the user and missing permission from an RBAC error. Returns null for other text. */
-export const rightInText = (text: string): (Right & {readonly user: string}) | null => {
-	const {user, verb, resource, group, namespace} = refusal.exec(text.replaceAll(/\s+/gv, ' '))?.groups ?? {};
+export const parseDeniedPermission = (text: string): (Permission & {readonly user: string}) | null => {
+	const {user, verb, resource, group, namespace} = rbacDenialPattern.exec(text.replaceAll(/\s+/gv, ' '))?.groups ?? {};
 	return user === undefined || verb === undefined || resource === undefined
 		? null
 		: {

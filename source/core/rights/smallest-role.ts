@@ -1,11 +1,11 @@
-import type {Right} from './types.ts';
-import {partsOf} from './wanted.ts';
+import type {Permission} from './types.ts';
+import {parseGroupResource} from './wanted.ts';
 
-type Rule = {readonly apiGroups: readonly string[]; readonly resources: readonly string[]; readonly verbs: readonly string[]};
+type PolicyRule = {readonly apiGroups: readonly string[]; readonly resources: readonly string[]; readonly verbs: readonly string[]};
 
 /** Resources with the same API group and verbs share one rule. */
-const rulesFor = (rights: readonly Right[]): readonly Rule[] => {
-	const parts = Map.groupBy(rights, ({resource}) => resource).entries().map(([resource, group]) => ({...partsOf(resource), verbs: [...new Set(group.map(({verb}) => verb))].toSorted()})).toArray();
+const buildPolicyRules = (permissions: readonly Permission[]): readonly PolicyRule[] => {
+	const parts = Map.groupBy(permissions, ({resource}) => resource).entries().map(([resource, group]) => ({...parseGroupResource(resource), verbs: [...new Set(group.map(({verb}) => verb))].toSorted()})).toArray();
 	return Map.groupBy(parts, ({group, verbs}) => `${group} ${verbs.join(' ')}`).values().map(group => ({
 		apiGroups: [group[0]!.group],
 		resources: group.map(({resource}) => resource).toSorted(),
@@ -14,19 +14,19 @@ const rulesFor = (rights: readonly Right[]): readonly Rule[] => {
 };
 
 /** Excludes permissions whose access review gave no answer. */
-export const missingRights = (rights: readonly Right[]): readonly Right[] => rights.filter(({allowed}) => allowed === false);
+export const filterDeniedPermissions = (permissions: readonly Permission[]): readonly Permission[] => permissions.filter(({allowed}) => allowed === false);
 
 /**
  * Builds a minimal Role per namespace, and a ClusterRole if needed, that grant the denied permissions. Each is one line
  * of JSON for `kubectl apply -f -`.
  * No binding is generated, because the administrator chooses the subject.
  */
-export const smallestRoles = (rights: readonly Right[], name: string): readonly string[] => {
-	const missing = missingRights(rights);
+export const buildMinimalRoles = (permissions: readonly Permission[], name: string): readonly string[] => {
+	const missing = filterDeniedPermissions(permissions);
 	return Map.groupBy(missing, ({namespace}) => namespace).entries().map(([namespace, group]) => JSON.stringify({
 		apiVersion: 'rbac.authorization.k8s.io/v1',
 		kind: namespace === null ? 'ClusterRole' : 'Role',
 		metadata: {name, ...namespace !== null && {namespace}},
-		rules: rulesFor(group),
+		rules: buildPolicyRules(group),
 	})).toArray();
 };

@@ -1,5 +1,5 @@
 /** An RBAC permission and whether the user has it. `without` describes what cannot be determined if it is denied. */
-export type Right = {
+export type Permission = {
 	readonly verb: string;
 	/** Includes the API group, if any, as in `deployments.apps`. */
 	readonly resource: string;

@@ -1,5 +1,5 @@
 /** Error pattern, cause and fix for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
-const blocks: ReadonlyArray<readonly [RegExp, string, string]> = [
+const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string]> = [
 	[/exceeded quota|failed quota/iv, 'the namespace quota is exhausted', 'a higher ResourceQuota or lower usage'],
 	[/denied the request/iv, 'an admission webhook denied the request', 'the change that the webhook\'s message asks for'],
 	[/failed calling webhook|failed to call webhook|no endpoints available/iv, 'an admission webhook did not respond', 'ready pods behind the webhook'],
@@ -10,7 +10,7 @@ const blocks: ReadonlyArray<readonly [RegExp, string, string]> = [
 ];
 
 /** Maps an error message to its cause (`block`) and fix (`mend`). Returns null if it is not a cluster rejection. */
-export const blockOf = (text: string): {readonly block: string; readonly mend: string} | null => {
-	const found = blocks.find(([pattern]) => pattern.test(text));
-	return found === undefined ? null : {block: found[1], mend: found[2]};
+export const classifyClusterRejection = (text: string): {readonly block: string; readonly remedy: string} | null => {
+	const found = clusterRejectionPatterns.find(([pattern]) => pattern.test(text));
+	return found === undefined ? null : {block: found[1], remedy: found[2]};
 };

@@ -1,22 +1,22 @@
-import {joinAnd} from '../ledger/words.ts';
-import {seenAt} from './evidence.ts';
-import type {Evidence, Facts, SameName} from './types.ts';
+import {joinWithAnd} from '../ledger/words.ts';
+import {createEvidence} from './evidence.ts';
+import type {Evidence, Facts, SameNameRelease} from './types.ts';
 
-const most = 5;
+const maxListedLocations = 5;
 
-const placeOf = ({namespace, driver}: SameName): string => `${namespace === null ? 'no namespace' : `namespace ${namespace}`}${driver === 'secret' ? '' : ` as ${driver === 'configmap' ? 'ConfigMaps' : driver}`}`;
+const formatReleaseLocation = ({namespace, driver}: SameNameRelease): string => `${namespace === null ? 'no namespace' : `namespace ${namespace}`}${driver === 'secret' ? '' : ` as ${driver === 'configmap' ? 'ConfigMaps' : driver}`}`;
 
 /** Returns releases of the same name in other namespaces or storage drivers. Empty if that was not checked. */
-export const elsewhereOf = ({elsewhere}: Pick<Facts, 'elsewhere'>): readonly SameName[] => elsewhere.known ? elsewhere.value : [];
+export const getSameNameReleases = ({elsewhere}: Pick<Facts, 'elsewhere'>): readonly SameNameRelease[] => elsewhere.known ? elsewhere.value : [];
 
 /** Example: `namespace staging and namespace shop as ConfigMaps`. */
-export const placesInWords = (facts: Pick<Facts, 'elsewhere'>): string => {
-	const places = elsewhereOf(facts).map(found => placeOf(found));
-	return joinAnd(places.length > most ? [...places.slice(0, most), `${places.length - most} more`] : places);
+export const formatSameNameLocations = (facts: Pick<Facts, 'elsewhere'>): string => {
+	const locations = getSameNameReleases(facts).map(found => formatReleaseLocation(found));
+	return joinWithAnd(locations.length > maxListedLocations ? [...locations.slice(0, maxListedLocations), `${locations.length - maxListedLocations} more`] : locations);
 };
 
 /** Reports where else the release name exists, or which permission is missing to check that. */
-export const elsewhereEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'>): readonly Evidence[] => {
+export const buildSameNameEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'>): readonly Evidence[] => {
 	const {elsewhere, release} = facts;
 	const where = 'other namespaces and drivers';
 	if (!elsewhere.known) {
@@ -26,6 +26,6 @@ export const elsewhereEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'>): 
 	}
 
 	return elsewhere.value.length === 0
-		? [seenAt(`release ${release.name} was not found in any other location that was checked`, where)]
-		: elsewhere.value.slice(0, most).map(found => seenAt(`release ${release.name} exists in ${placeOf(found)}${found.revision === null ? '' : `: revision ${found.revision}, ${found.status ?? 'no status'}`}`, where));
+		? [createEvidence(`release ${release.name} was not found in any other location that was checked`, where)]
+		: elsewhere.value.slice(0, maxListedLocations).map(found => createEvidence(`release ${release.name} exists in ${formatReleaseLocation(found)}${found.revision === null ? '' : `: revision ${found.revision}, ${found.status ?? 'no status'}`}`, where));
 };

@@ -1,12 +1,12 @@
 import {finalizerOffers} from '../plan/repair/finalizer/finalizer.ts';
-import {repairOption} from './options.ts';
+import {buildRepairOption} from './options.ts';
 import type {Facts, Option} from './types.ts';
 
 /** Further resources are offered once these have been deleted. */
-const most = 3;
+const maxFinalizerOptions = 3;
 
 /** Offers to remove finalizers. This is never recommended, because their controllers may still be running. */
-export const finalizerOptions = (facts: Facts): readonly Option[] => finalizerOffers(facts).slice(0, most).map(({title, effect, more, risk}) => repairOption(facts, {
+export const buildFinalizerOptions = (facts: Facts): readonly Option[] => finalizerOffers(facts).slice(0, maxFinalizerOptions).map(({title, effect, more, risk}) => buildRepairOption(facts, {
 	fix: 'finalizer',
 	more,
 	title,

@@ -1,5 +1,5 @@
-import {ownerNames, pauses} from '../ownership/owner-words.ts';
-import {seenAt, withSeen} from './evidence.ts';
+import {toolDisplayNames, pauseInstructions} from '../ownership/owner-words.ts';
+import {createEvidence, insertEvidence} from './evidence.ts';
 import type {Facts, Finding, Option} from './types.ts';
 
 const runsHelm = ({id}: Option): boolean => ['rollback', 'upgrade', 'uninstall'].includes(id);
@@ -8,7 +8,7 @@ const runsHelm = ({id}: Option): boolean => ['rollback', 'upgrade', 'uninstall']
  * Removes every option that runs Helm if a record was moved or copied from another namespace. Helm would report success
  * in the wrong namespace (verified on Helm 3 and 4).
  */
-export const guardElsewhere = (finding: Finding, {history}: Facts): Finding => {
+export const guardMisplacedRecords = (finding: Finding, {history}: Facts): Finding => {
 	if (!history.anomalies.some(({code}) => code === 'elsewhere')) {
 		return finding;
 	}
@@ -21,18 +21,18 @@ export const guardElsewhere = (finding: Finding, {history}: Facts): Finding => {
  * Makes pausing an external owner, such as Flux, a prerequisite of every action and withdraws the recommendation. The
  * owner would revert manual changes or create a new revision.
  */
-export const guardOwners = (finding: Finding, {owners}: Facts): Finding => {
+export const guardExternalOwners = (finding: Finding, {owners}: Facts): Finding => {
 	const [owner] = owners;
 	if (owner === undefined || finding.severity === 'info') {
 		return finding;
 	}
 
-	const pause = `${ownerNames[owner.tool]} paused first: ${pauses[owner.tool]}`;
+	const pause = `${toolDisplayNames[owner.tool]} paused first: ${pauseInstructions[owner.tool]}`;
 	return {
 		...finding,
-		evidence: withSeen(finding.evidence, owners.map(({tool, mark, where}) => seenAt(`managed by ${ownerNames[tool]}: ${mark}`, where))),
+		evidence: insertEvidence(finding.evidence, owners.map(({tool, mark, where}) => createEvidence(`managed by ${toolDisplayNames[tool]}: ${mark}`, where))),
 		options: finding.options.map(option => option.id === 'wait' ? option : {...option, needs: option.needs === null ? pause : `${pause}; then ${option.needs}`}),
 		recommended: null,
-		avoid: [`Do not act until ${ownerNames[owner.tool]} is paused: it will revert your changes or create a new revision.`, ...finding.avoid],
+		avoid: [`Do not act until ${toolDisplayNames[owner.tool]} is paused: it will revert your changes or create a new revision.`, ...finding.avoid],
 	};
 };

@@ -1,33 +1,33 @@
-import type {Leaving, OwnedObject} from '../ownership/types.ts';
-import {seenAt} from './evidence.ts';
-import {leavingWords} from './surroundings-evidence.ts';
+import type {PendingDeletion, OwnedObject} from '../ownership/types.ts';
+import {createEvidence} from './evidence.ts';
+import {describeTermination} from './surroundings-evidence.ts';
 import type {Evidence, Facts} from './types.ts';
 
-const most = 4;
+const maxListedTerminatingResources = 4;
 
 /** A resource that is being deleted, found through the manifest or its Helm ownership metadata. */
-type LeavingObject = Pick<OwnedObject, 'address' | 'kind' | 'name'> & {readonly leaving: Leaving};
+type TerminatingResource = Pick<OwnedObject, 'address' | 'kind' | 'name'> & {readonly deletion: PendingDeletion};
 
 /** Returns the release's terminating resources. Empty if live resources were not read. */
-export const leavingOwned = ({ownership, remains}: Pick<Facts, 'ownership' | 'remains'>): readonly LeavingObject[] => [
+export const findTerminatingResources = ({ownership, leftovers: remains}: Pick<Facts, 'ownership' | 'leftovers'>): readonly TerminatingResource[] => [
 	...(ownership.known ? ownership.value : []),
 	...(remains.known ? remains.value : []),
-].flatMap(({address, kind, name, leaving}) => leaving === null
+].flatMap(({address, kind, name, deletion}) => deletion === null
 	? []
 	: [{
-		address, kind, name, leaving,
+		address, kind, name, deletion,
 	}]);
 
-export const finalizersOf = (objects: readonly LeavingObject[]): readonly string[] => [...new Set(objects.flatMap(({leaving}) => leaving.finalizers))];
+export const listUniqueFinalizers = (objects: readonly TerminatingResource[]): readonly string[] => [...new Set(objects.flatMap(({deletion}) => deletion.finalizers))];
 
-export const holderAtWork = (holders: string): string => `a running controller for ${holders}, which removes the finalizer after cleanup`;
+export const describeFinalizerWait = (finalizerNames: string): string => `a running controller for ${finalizerNames}, which removes the finalizer after cleanup`;
 
-export const leftEvidence = (facts: Pick<Facts, 'ownership' | 'remains'>): readonly Evidence[] => {
-	const objects = leavingOwned(facts);
+export const buildTerminatingEvidence = (facts: Pick<Facts, 'ownership' | 'leftovers'>): readonly Evidence[] => {
+	const objects = findTerminatingResources(facts);
 	return [
-		...objects.slice(0, most).map(({address, kind, name, leaving}): Evidence => seenAt(`${kind}/${name} is ${leavingWords(leaving)}`, address)),
-		...(objects.length > most
-			? [seenAt(`${objects.length - most} more resources are being deleted`, 'live resources')]
+		...objects.slice(0, maxListedTerminatingResources).map(({address, kind, name, deletion}): Evidence => createEvidence(`${kind}/${name} is ${describeTermination(deletion)}`, address)),
+		...(objects.length > maxListedTerminatingResources
+			? [createEvidence(`${objects.length - maxListedTerminatingResources} more resources are being deleted`, 'live resources')]
 			: []),
 	];
 };

@@ -1,30 +1,30 @@
-import {conditionWith, statusOf} from '../health/read.ts';
-import {millisecondsOf} from '../ledger/times.ts';
+import {findConditionWithStatus, getResourceStatus} from '../health/read.ts';
+import {parseTimestamp} from '../ledger/times.ts';
 import type {History, Revision} from '../ledger/types.ts';
-import {filledTextAt, isApiObject, objectAt} from '../object/api-value.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField} from '../object/api-value.ts';
 import type {Hook, JsonValue} from '../record/types.ts';
-import {startedHooks} from './hooks.ts';
+import {findStartedHooks} from './hooks.ts';
 import type {LiveHook} from './types.ts';
 
-const phaseOutcomes: Readonly<Record<string, LiveHook['outcome']>> = {
+const hookOutcomeByPodPhase: Readonly<Record<string, LiveHook['outcome']>> = {
 	Pending: 'running', Running: 'running', Succeeded: 'succeeded', Failed: 'failed',
 };
 
 /** Helm 3 and 4 wait for Job and Pod hooks. A hook of any other kind succeeds as soon as it exists. */
-export const liveOutcome = (live: JsonValue): LiveHook['outcome'] => {
+export const getLiveHookOutcome = (live: JsonValue): LiveHook['outcome'] => {
 	if (!isApiObject(live)) {
 		return 'unknown';
 	}
 
 	switch (live['kind']) {
 		case 'Job': {
-			return conditionWith(live, 'Complete', 'True') === null
-				? (conditionWith(live, 'Failed', 'True') === null ? 'running' : 'failed')
+			return findConditionWithStatus(live, 'Complete', 'True') === null
+				? (findConditionWithStatus(live, 'Failed', 'True') === null ? 'running' : 'failed')
 				: 'succeeded';
 		}
 
 		case 'Pod': {
-			return phaseOutcomes[filledTextAt(statusOf(live), 'phase') ?? ''] ?? 'unknown';
+			return hookOutcomeByPodPhase[getNonEmptyStringField(getResourceStatus(live), 'phase') ?? ''] ?? 'unknown';
 		}
 
 		default: {
@@ -34,15 +34,15 @@ export const liveOutcome = (live: JsonValue): LiveHook['outcome'] => {
 };
 
 /** Returns `metadata.creationTimestamp` in milliseconds since the epoch. */
-export const createdOf = (live: JsonValue): number | null => isApiObject(live) ? millisecondsOf(filledTextAt(objectAt(live, 'metadata'), 'creationTimestamp')) : null;
+export const getCreationTimeMs = (live: JsonValue): number | null => isApiObject(live) ? parseTimestamp(getNonEmptyStringField(getObjectField(live, 'metadata'), 'creationTimestamp')) : null;
 
 /** The status of a pending operation's post hooks, worst first. `open` means that one has not finished successfully. */
-type PostHooks = 'open' | 'unknown' | 'done' | 'none';
+type PostHookStatus = 'open' | 'unknown' | 'done' | 'none';
 
 /** Returns the operation as hook events name it: `upgrade` for `pending-upgrade`. */
-export const operationOf = ({status}: Pick<Revision, 'status'>): string => (status ?? '').replace(/^pending-/v, '');
+export const getPendingOperation = ({status}: Pick<Revision, 'status'>): string => (status ?? '').replace(/^pending-/v, '');
 
-type Run = {
+type HookRunContext = {
 	readonly live: LiveHook | undefined;
 	/** The creation time of the pending record. */
 	readonly since: number | null;
@@ -52,23 +52,23 @@ type Run = {
 	readonly twice: boolean;
 };
 
-const survives = ({deletePolicies: policies}: Hook): boolean => !policies.includes('hook-succeeded') || policies.includes('hook-failed');
+const isAbsenceInconclusive = ({deletePolicies: policies}: Hook): boolean => !policies.includes('hook-succeeded') || policies.includes('hook-failed');
 
 /**
  * A live resource from this run takes precedence over the record. A missing resource implies success only if the delete
  * policy includes `hook-succeeded` but not `hook-failed`.
  */
-const standingOf = (hook: Hook, {live, since, started, twice}: Run): Exclude<PostHooks, 'none'> => {
+const getHookRunStatus = (hook: Hook, {live, since, started, twice: isAlsoPreHook}: HookRunContext): Exclude<PostHookStatus, 'none'> => {
 	if (live === undefined || live.outcome === 'unknown') {
 		return 'unknown';
 	}
 
-	const isOfThisRun = live.created !== null && since !== null && live.created >= since;
-	if (live.outcome !== 'absent' && isOfThisRun) {
-		return live.outcome === 'succeeded' ? (twice ? 'unknown' : 'done') : 'open';
+	const isFromThisRun = live.created !== null && since !== null && live.created >= since;
+	if (live.outcome !== 'absent' && isFromThisRun) {
+		return live.outcome === 'succeeded' ? (isAlsoPreHook ? 'unknown' : 'done') : 'open';
 	}
 
-	return live.outcome === 'absent' && started ? (survives(hook) || twice ? 'unknown' : 'done') : 'open';
+	return live.outcome === 'absent' && started ? (isAbsenceInconclusive(hook) || isAlsoPreHook ? 'unknown' : 'done') : 'open';
 };
 
 /**
@@ -77,16 +77,16 @@ const standingOf = (hook: Hook, {live, since, started, twice}: Run): Exclude<Pos
  * The record is not enough, because Helm 3 and 4 store a hook's end time only with their next write. A resource older
  * than the record comes from an earlier run. A hook that never ran counts as `open`.
  */
-export const postHooksOf = (history: History, pending: Revision, live: readonly LiveHook[]): PostHooks => {
-	const since = millisecondsOf(pending.record.object.createdAt);
-	const operation = operationOf(pending);
-	const started = startedHooks(history, pending, [`post-${operation}`]);
+export const getPostHookStatus = (history: History, pending: Revision, live: readonly LiveHook[]): PostHookStatus => {
+	const since = parseTimestamp(pending.record.object.createdAt);
+	const operation = getPendingOperation(pending);
+	const started = findStartedHooks(history, pending, [`post-${operation}`]);
 	const hooks = (pending.record.decoded?.release?.hooks ?? []).filter(({events}) => events.includes(`post-${operation}`));
-	const standings = new Set(hooks.map(hook => standingOf(hook, {
+	const statuses = new Set(hooks.map(hook => getHookRunStatus(hook, {
 		live: live.find(({kind, name}) => kind === hook.kind && name === hook.name),
 		since,
 		started: started.includes(hook),
 		twice: hook.events.includes(`pre-${operation}`),
 	})));
-	return (['open', 'unknown', 'done'] as const).find(word => standings.has(word)) ?? 'none';
+	return (['open', 'unknown', 'done'] as const).find(status => statuses.has(status)) ?? 'none';
 };

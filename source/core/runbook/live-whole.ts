@@ -1,18 +1,18 @@
 import type {MatchScore} from '../drift/match-score.ts';
-import {lastRevision} from '../ledger/believed.ts';
-import type {LiveWhole} from '../ledger/lock-input.ts';
+import {getLastRevision} from '../ledger/believed.ts';
+import type {RolloutCompleteness} from '../ledger/lock-input.ts';
 import type {History} from '../ledger/types.ts';
-import {notAsked} from '../problem/known.ts';
-import {goneApis} from './gone-apis.ts';
-import {operationOf, postHooksOf} from './live-hooks.ts';
+import {notRequested} from '../problem/known.ts';
+import {getRemovedApisForRevision} from './gone-apis.ts';
+import {getPendingOperation, getPostHookStatus} from './live-hooks.ts';
 import type {Facts} from './types.ts';
 
-type Live = Pick<Facts, 'drift' | 'health'> & Partial<Pick<Facts, 'apis'>>;
+type LiveStateFacts = Pick<Facts, 'drift' | 'health'> & Partial<Pick<Facts, 'apis'>>;
 
 /** Returns null if the revision was not compared with live resources. */
-export const scoreOf = ({drift}: Pick<Facts, 'drift'>, revision: number | null): MatchScore | null => drift.known ? drift.value.scores.find(score => score.revision === revision) ?? null : null;
+export const getMatchScore = ({drift}: Pick<Facts, 'drift'>, revision: number | null): MatchScore | null => drift.known ? drift.value.scores.find(score => score.revision === revision) ?? null : null;
 
-const missingRights = ({drift, health}: Live): string => {
+const formatMissingPermissionsSuffix = ({drift, health}: LiveStateFacts): string => {
 	const verbs = [
 		...[drift, health].map(fact => fact.known ? null : fact.verb ?? null),
 		...(drift.known ? drift.value.report.unknown.map(({verb}) => verb) : []),
@@ -20,9 +20,9 @@ const missingRights = ({drift, health}: Live): string => {
 	return verbs.length === 0 ? '' : ` (missing permissions: ${[...new Set(verbs)].join(', ')})`;
 };
 
-const unread = (revision: number | null, live: Live): LiveWhole => ({
+const createUnreadableResult = (revision: number | null, live: LiveStateFacts): RolloutCompleteness => ({
 	whole: 'unknown',
-	why: `Some live resources could not be read${missingRights(live)}. Ask someone with access whether revision ${revision} is fully applied and ready, then mark it deployed or roll back.`,
+	why: `Some live resources could not be read${formatMissingPermissionsSuffix(live)}. Ask someone with access whether revision ${revision} is fully applied and ready, then mark it deployed or roll back.`,
 });
 
 /**
@@ -32,26 +32,26 @@ const unread = (revision: number | null, live: Live): LiveWhole => ({
  * Unreadable resources matter only if everything else is complete. A manifest with a removed API never counts as
  * complete: something else applied those resources, and marking it deployed would block the next upgrade.
  */
-export const liveWhole = (history: History, {drift, health, apis = notAsked}: Live): LiveWhole | null => {
-	const last = lastRevision(history);
+export const checkFullyApplied = (history: History, {drift, health, apis = notRequested}: LiveStateFacts): RolloutCompleteness | null => {
+	const last = getLastRevision(history);
 	if (last === null || (!drift.known && drift.why === 'not-asked')) {
 		return null;
 	}
 
-	if (goneApis({apis}, last.revision).length > 0) {
+	if (getRemovedApisForRevision({apis}, last.revision).length > 0) {
 		return {whole: 'no', why: null};
 	}
 
-	const score = scoreOf({drift}, last.revision);
+	const score = getMatchScore({drift}, last.revision);
 	if (score === null || (score.whole !== 'no' && !health.known)) {
-		return unread(last.revision, {drift, health});
+		return createUnreadableResult(last.revision, {drift, health});
 	}
 
 	if (score.whole === 'no') {
 		return {whole: 'no', why: null};
 	}
 
-	const hooks = postHooksOf(history, last, health.known ? health.value.hooks : []);
+	const hooks = getPostHookStatus(history, last, health.known ? health.value.hooks : []);
 	if (hooks === 'open') {
 		return {whole: 'no', why: null};
 	}
@@ -59,6 +59,6 @@ export const liveWhole = (history: History, {drift, health, apis = notAsked}: Li
 	return score.whole === 'yes' && hooks !== 'unknown'
 		? {whole: 'yes', why: null}
 		: (score.whole === 'yes'
-			? {whole: 'unknown', why: `All resources of revision ${last.revision} are applied and ready, but its post-${operationOf(last)} hooks were deleted or could not be read. Check manually whether they ran.`}
-			: unread(last.revision, {drift, health}));
+			? {whole: 'unknown', why: `All resources of revision ${last.revision} are applied and ready, but its post-${getPendingOperation(last)} hooks were deleted or could not be read. Check manually whether they ran.`}
+			: createUnreadableResult(last.revision, {drift, health}));
 };

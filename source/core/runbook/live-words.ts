@@ -1,7 +1,7 @@
 import type {Triage} from './types.ts';
 
 /** Summarizes live state for the one-line output of a healthy release. Returns null if live resources were not read. */
-export const liveInWords = ({live}: Pick<Triage, 'live'>): string | null => {
+export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null => {
 	if (live === null || live.objects === 0) {
 		return null;
 	}

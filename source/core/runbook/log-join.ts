@@ -1,19 +1,19 @@
 import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
-import {lastRevision} from '../ledger/believed.ts';
-import {elsewhereEvidence} from './elsewhere.ts';
-import {firstLine, inRecord, seenAt, withSeen} from './evidence.ts';
-import {lineOf, logFaults} from './log-faults.ts';
-import {severities} from './precedence.ts';
-import {isPresent, saidOf} from './refusal.ts';
-import {rows} from './rows.ts';
-import type {Facts, Finding, Row} from './types.ts';
+import {getLastRevision} from '../ledger/believed.ts';
+import {buildSameNameEvidence} from './elsewhere.ts';
+import {getFirstLine, createRecordEvidence, createEvidence, insertEvidence} from './evidence.ts';
+import {formatLogLocation, getLogErrors} from './log-faults.ts';
+import {severitiesDescending} from './precedence.ts';
+import {mayStillApply, parseRevisionError} from './refusal.ts';
+import {runbookRules} from './rows.ts';
+import type {Facts, Finding, Rule} from './types.ts';
 
 /**
  * For each log error, the rules that may report the same problem from cluster state, besides the error's own
  * alternatives.
  */
-const shownAs: Readonly<Partial<Record<RuleId, readonly RuleId[]>>> = {
+const relatedRulesByLogError: Readonly<Partial<Record<RuleId, readonly RuleId[]>>> = {
 	'hook-failed': ['hook-leftover', 'pending-rollback', 'uninstall-stuck'],
 	'wait-timed-out': ['wrong-rollback-target', 'failed-but-serving', 'not-ready', 'uninstall-stuck'],
 	'no-deployed-release': ['uninstall-stuck', 'uninstalled-kept', 'ledger-mismatch', 'history-hole', 'corrupt-record'],
@@ -24,34 +24,34 @@ const shownAs: Readonly<Partial<Record<RuleId, readonly RuleId[]>>> = {
 	'history-hole': ['no-deployed-release', 'uninstall-stuck'],
 };
 
-const most = 5;
+const maxReportedLogErrors = 5;
 
-const isFrom = ({evidence}: Finding, where: string): boolean => evidence.some(one => one.where === where);
+const hasEvidenceFrom = ({evidence}: Finding, where: string): boolean => evidence.some(item => item.where === where);
 
-const joined = (finding: Finding, facts: Facts, fault: ExplainFinding): Finding => {
-	const where = lineOf(facts, fault);
-	return isFrom(finding, where)
+const addLogEvidence = (finding: Finding, facts: Facts, logError: ExplainFinding): Finding => {
+	const where = formatLogLocation(facts, logError);
+	return hasEvidenceFrom(finding, where)
 		? finding
 		: {
 			...finding,
-			evidence: withSeen(finding.evidence, [seenAt(`the log says: ${firstLine(fault.text)}`, where)]),
+			evidence: insertEvidence(finding.evidence, [createEvidence(`the log says: ${getFirstLine(logError.text)}`, where)]),
 		};
 };
 
-const small = (text: string): string => `${text.charAt(0).toLowerCase()}${text.slice(1)}`;
+const lowercaseFirst = (text: string): string => `${text.charAt(0).toLowerCase()}${text.slice(1)}`;
 
-type Told = Pick<Finding, 'severity' | 'confidence' | 'title' | 'meaning'>;
+type LogFindingSummary = Pick<Finding, 'severity' | 'confidence' | 'title' | 'meaning'>;
 
 /** Classifies a log error that matches no finding as current, outdated or contradicted by the release records. */
-const toldOf = (facts: Facts, fault: ExplainFinding, {title, words}: Row): Told => {
-	const last = lastRevision(facts.history);
-	const past = facts.history.revisions.find(revision => saidOf(revision)?.row === fault.row) ?? null;
-	if (isPresent(facts, fault)) {
+const summarizeLogError = (facts: Facts, logError: ExplainFinding, {title, page}: Rule): LogFindingSummary => {
+	const last = getLastRevision(facts.history);
+	const past = facts.history.revisions.find(revision => parseRevisionError(revision)?.row === logError.row) ?? null;
+	if (mayStillApply(facts, logError)) {
 		return {
 			severity: 'warning',
-			confidence: fault.confidence === 'cannot-tell' ? 'cannot-tell' : 'likely',
-			title: `Found only in the log: ${small(title)}.`,
-			meaning: words.safe,
+			confidence: logError.confidence === 'cannot-tell' ? 'cannot-tell' : 'likely',
+			title: `Found only in the log: ${lowercaseFirst(title)}.`,
+			meaning: page.safe,
 		};
 	}
 
@@ -59,29 +59,29 @@ const toldOf = (facts: Facts, fault: ExplainFinding, {title, words}: Row): Told 
 		? {
 			severity: 'info',
 			confidence: 'cannot-tell',
-			title: `The release history does not confirm the log: ${small(title)}.`,
+			title: `The release history does not confirm the log: ${lowercaseFirst(title)}.`,
 			meaning: `The log predates ${last === null ? 'the latest revision' : `revision ${last.revision} (${last.status ?? 'no status'})`}, or is from another release or cluster.`,
 		}
 		: {
 			severity: 'info',
 			confidence: 'likely',
-			title: `The log is about an earlier failure, in revision ${past.revision}: ${small(title)}.`,
+			title: `The log is about an earlier failure, in revision ${past.revision}: ${lowercaseFirst(title)}.`,
 			meaning: `It was followed by revision ${last?.revision ?? 'unknown'} (${last?.status ?? 'no status'}).`,
 		};
 };
 
-const alone = (facts: Facts, fault: ExplainFinding): readonly Finding[] => {
-	const row = rows.find(({id}) => id === fault.row);
-	const last = lastRevision(facts.history);
-	return row === undefined
+const buildLogOnlyFindings = (facts: Facts, logError: ExplainFinding): readonly Finding[] => {
+	const rule = runbookRules.find(({id}) => id === logError.row);
+	const last = getLastRevision(facts.history);
+	return rule === undefined
 		? []
 		: [{
-			row: row.id,
-			...toldOf(facts, fault, row),
+			row: rule.id,
+			...summarizeLogError(facts, logError, rule),
 			evidence: [
-				seenAt(`the log says: ${firstLine(fault.text)}`, lineOf(facts, fault)),
-				...(fault.object === null ? [] : [seenAt(`resource: ${fault.object}`, lineOf(facts, fault))]),
-				...(last === null ? [inRecord(null, 'Helm finds no readable record of this release'), ...elsewhereEvidence(facts)] : [inRecord(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
+				createEvidence(`the log says: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
+				...(logError.object === null ? [] : [createEvidence(`resource: ${logError.object}`, formatLogLocation(facts, logError))]),
+				...(last === null ? [createRecordEvidence(null, 'Helm finds no readable record of this release'), ...buildSameNameEvidence(facts)] : [createRecordEvidence(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
 			],
 			options: [],
 			recommended: null,
@@ -90,16 +90,16 @@ const alone = (facts: Facts, fault: ExplainFinding): readonly Finding[] => {
 };
 
 /** A related finding from cluster state replaces a finding based only on the log, if it is at least as severe. */
-const joinOne = (facts: Facts, fault: ExplainFinding, found: readonly Finding[]): readonly Finding[] => {
-	const where = lineOf(facts, fault);
-	const meant = new Set([...fault.alternatives, ...shownAs[fault.row] ?? []]);
-	const own = found.find(({row}) => row === fault.row) ?? found.find(finding => meant.has(finding.row) && isFrom(finding, where));
-	const shown = found.find(finding => meant.has(finding.row) && !isFrom(finding, where));
-	if (own === undefined || (shown !== undefined && isFrom(own, where) && severities.indexOf(shown.severity) <= severities.indexOf(own.severity))) {
-		return shown === undefined ? [...found, ...alone(facts, fault)] : found.filter(finding => finding !== own).map(finding => finding === shown ? joined(finding, facts, fault) : finding);
+const mergeLogError = (facts: Facts, logError: ExplainFinding, findings: readonly Finding[]): readonly Finding[] => {
+	const where = formatLogLocation(facts, logError);
+	const relatedRules = new Set([...logError.alternatives, ...relatedRulesByLogError[logError.row] ?? []]);
+	const directFinding = findings.find(({row: rule}) => rule === logError.row) ?? findings.find(finding => relatedRules.has(finding.row) && hasEvidenceFrom(finding, where));
+	const relatedFinding = findings.find(finding => relatedRules.has(finding.row) && !hasEvidenceFrom(finding, where));
+	if (directFinding === undefined || (relatedFinding !== undefined && hasEvidenceFrom(directFinding, where) && severitiesDescending.indexOf(relatedFinding.severity) <= severitiesDescending.indexOf(directFinding.severity))) {
+		return relatedFinding === undefined ? [...findings, ...buildLogOnlyFindings(facts, logError)] : findings.filter(finding => finding !== directFinding).map(finding => finding === relatedFinding ? addLogEvidence(finding, facts, logError) : finding);
 	}
 
-	return found.map(finding => finding === own ? joined(finding, facts, fault) : finding);
+	return findings.map(finding => finding === directFinding ? addLogEvidence(finding, facts, logError) : finding);
 };
 
 /**
@@ -109,13 +109,13 @@ const joinOne = (facts: Facts, fault: ExplainFinding, found: readonly Finding[])
  * A new finding is `info` if the history contradicts or supersedes it, and a warning if that error leaves no record. It
  * is never certain and recommends nothing.
  */
-export const joinLog = (facts: Facts, found: readonly Finding[]): readonly Finding[] => {
-	const faults = logFaults(facts);
-	const first = faults.filter(({row}, index) => faults.findIndex(fault => fault.row === row) === index).slice(0, most);
-	let all = found;
-	for (const fault of first) {
-		all = joinOne(facts, fault, all);
+export const mergeLogErrors = (facts: Facts, findings: readonly Finding[]): readonly Finding[] => {
+	const logErrors = getLogErrors(facts);
+	const distinctErrors = logErrors.filter(({row: rule}, index) => logErrors.findIndex(logError => logError.row === rule) === index).slice(0, maxReportedLogErrors);
+	let merged = findings;
+	for (const logError of distinctErrors) {
+		merged = mergeLogError(facts, logError, merged);
 	}
 
-	return all;
+	return merged;
 };

@@ -1,53 +1,53 @@
-import {joinAnd} from '../ledger/words.ts';
-import type {MarkedObject} from '../ownership/types.ts';
-import {elsewhereEvidence} from './elsewhere.ts';
-import {seenAt} from './evidence.ts';
-import {finalizerOptions} from './finalizer-options.ts';
-import {finalizersOf, holderAtWork, leavingOwned, leftEvidence} from './leaving-objects.ts';
-import {upgradeOption, waitOption} from './options.ts';
-import {objectsInWords} from './taken.ts';
+import {joinWithAnd} from '../ledger/words.ts';
+import type {ReleaseAnnotatedResource} from '../ownership/types.ts';
+import {buildSameNameEvidence} from './elsewhere.ts';
+import {createEvidence} from './evidence.ts';
+import {buildFinalizerOptions} from './finalizer-options.ts';
+import {listUniqueFinalizers, describeFinalizerWait, findTerminatingResources, buildTerminatingEvidence} from './leaving-objects.ts';
+import {buildUpgradeOption, buildWaitOption} from './options.ts';
+import {formatResourceList} from './taken.ts';
 import type {Evidence, Facts, Finding} from './types.ts';
 
-const most = 8;
+const maxListedOrphans = 8;
 
 /** Returns the live resources of a release that has no records. Empty if records exist or the cluster was not read. */
-const remainsOf = ({history, remains}: Facts): readonly MarkedObject[] => history.revisions.length === 0 && remains.known ? remains.value : [];
+const getOrphanedResources = ({history, leftovers: remains}: Facts): readonly ReleaseAnnotatedResource[] => history.revisions.length === 0 && remains.known ? remains.value : [];
 
-const listed = (objects: readonly MarkedObject[], release: string): readonly Evidence[] => [
-	...objects.slice(0, most).map(({address, kind, name, keep}): Evidence => seenAt(`${kind}/${name} exists with ownership metadata for ${release}${keep ? ' and resource-policy: keep' : ''}`, address)),
-	...(objects.length > most
-		? [seenAt(`${objects.length - most} more resources have the same ownership metadata`, 'live resources')]
+const buildOrphanEvidence = (objects: readonly ReleaseAnnotatedResource[], release: string): readonly Evidence[] => [
+	...objects.slice(0, maxListedOrphans).map(({address, kind, name, keep}): Evidence => createEvidence(`${kind}/${name} exists with ownership metadata for ${release}${keep ? ' and resource-policy: keep' : ''}`, address)),
+	...(objects.length > maxListedOrphans
+		? [createEvidence(`${objects.length - maxListedOrphans} more resources have the same ownership metadata`, 'live resources')]
 		: []),
 ];
 
-const noRecord = ({release}: Facts): Evidence => seenAt(`Helm finds no record of ${release.name}`, 'records');
+const buildNoRecordEvidence = ({release}: Facts): Evidence => createEvidence(`Helm finds no record of ${release.name}`, 'records');
 
-const installAnew = (title: string, needs: string, effect: string): ReturnType<typeof upgradeOption> => ({...upgradeOption(effect, 'helm upgrade --install'), title, needs});
+const buildReinstallOption = (title: string, needs: string, effect: string): ReturnType<typeof buildUpgradeOption> => ({...buildUpgradeOption(effect, 'helm upgrade --install'), title, needs});
 
 /**
  * Reports resources without release records, none of them terminating. The records were deleted or are stored
  * elsewhere.
  */
-export const recordsGone = (facts: Facts): Finding | null => {
-	const objects = remainsOf(facts);
-	if (objects.length === 0 || leavingOwned(facts).length > 0) {
+export const checkMissingRecords = (facts: Facts): Finding | null => {
+	const objects = getOrphanedResources(facts);
+	if (objects.length === 0 || findTerminatingResources(facts).length > 0) {
 		return null;
 	}
 
 	const {name} = facts.release;
-	const kept = objects.every(({keep}) => keep);
+	const areAllKept = objects.every(({keep}) => keep);
 	const count = objects.length === 1 ? '1 of its resources still exists' : `${objects.length} of its resources still exist`;
 	return {
 		row: 'history-hole',
-		severity: kept ? 'info' : 'warning',
-		confidence: kept ? 'likely' : 'certain',
+		severity: areAllKept ? 'info' : 'warning',
+		confidence: areAllKept ? 'likely' : 'certain',
 		title: `${name} has no release records, but ${count}.`,
-		meaning: kept
+		meaning: areAllKept
 			? 'All have helm.sh/resource-policy: keep, so an uninstall may have left them on purpose.'
 			: 'The resources keep running, but Helm no longer tracks them: upgrade and rollback fail with "release: not found". An uninstall would have deleted them.',
-		evidence: [noRecord(facts), ...listed(objects, name), ...elsewhereEvidence(facts)],
+		evidence: [buildNoRecordEvidence(facts), ...buildOrphanEvidence(objects, name), ...buildSameNameEvidence(facts)],
 		options: [
-			installAnew('Reinstall over the existing resources', `your chart and values: run helm upgrade --install with the same name and namespace. The chart should render these resources: ${objectsInWords(objects)}`, 'Helm adopts the resources that have its ownership metadata, applies the chart and starts at revision 1. Resources not in the chart remain untracked.'),
+			buildReinstallOption('Reinstall over the existing resources', `your chart and values: run helm upgrade --install with the same name and namespace. The chart should render these resources: ${formatResourceList(objects)}`, 'Helm adopts the resources that have its ownership metadata, applies the chart and starts at revision 1. Resources not in the chart remain untracked.'),
 			{
 				id: 'repair',
 				title: 'Restore the release records',
@@ -59,7 +59,7 @@ export const recordsGone = (facts: Facts): Finding | null => {
 				revision: null,
 			},
 		],
-		recommended: kept ? null : 'upgrade',
+		recommended: areAllKept ? null : 'upgrade',
 		avoid: [
 			'Do not copy a record from another release: its body, labels and name must all match.',
 			'Do not delete the resources to start over: deleting PVCs loses their data.',
@@ -71,27 +71,27 @@ export const recordsGone = (facts: Facts): Finding | null => {
  * Reports terminating resources without release records. `helm uninstall --wait` deletes the records even if it times
  * out (verified on Helm 3.22.0 and 4.3.1).
  */
-export const uninstallHangs = (facts: Facts): Finding | null => {
-	const going = facts.history.revisions.length === 0 ? leavingOwned(facts) : [];
-	if (going.length === 0) {
+export const checkTerminatingOrphans = (facts: Facts): Finding | null => {
+	const terminating = facts.history.revisions.length === 0 ? findTerminatingResources(facts) : [];
+	if (terminating.length === 0) {
 		return null;
 	}
 
 	const {name} = facts.release;
-	const staying = remainsOf(facts).filter(({leaving}) => leaving === null);
-	const finalizers = finalizersOf(going);
-	const holders = finalizers.length === 0 ? 'an unknown finalizer' : joinAnd(finalizers);
+	const remaining = getOrphanedResources(facts).filter(({deletion}) => deletion === null);
+	const finalizers = listUniqueFinalizers(terminating);
+	const finalizerNames = finalizers.length === 0 ? 'an unknown finalizer' : joinWithAnd(finalizers);
 	return {
 		row: 'uninstall-stuck',
 		severity: 'critical',
 		confidence: 'certain',
-		title: `${name} was uninstalled, but ${going.length === 1 ? '1 resource is' : `${going.length} resources are`} stuck terminating${finalizers.length === 0 ? '' : ` on ${holders}`}.`,
+		title: `${name} was uninstalled, but ${terminating.length === 1 ? '1 resource is' : `${terminating.length} resources are`} stuck terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}.`,
 		meaning: 'Helm has deleted the release records and will not retry. The deletion cannot be canceled; it finishes when the last finalizer is removed.',
-		evidence: [noRecord(facts), ...leftEvidence(facts), ...listed(staying, name), ...elsewhereEvidence(facts)],
+		evidence: [buildNoRecordEvidence(facts), ...buildTerminatingEvidence(facts), ...buildOrphanEvidence(remaining, name), ...buildSameNameEvidence(facts)],
 		options: [
-			waitOption(holderAtWork(holders), 'The resources are deleted, and the release name can be reused.'),
-			...finalizerOptions(facts),
-			installAnew('Reinstall after the deletion', 'the deletion to finish; then your chart and values: run helm upgrade --install as your pipeline does', 'Starts a new history. An earlier install would adopt resources that are about to be deleted.'),
+			buildWaitOption(describeFinalizerWait(finalizerNames), 'The resources are deleted, and the release name can be reused.'),
+			...buildFinalizerOptions(facts),
+			buildReinstallOption('Reinstall after the deletion', 'the deletion to finish; then your chart and values: run helm upgrade --install as your pipeline does', 'Starts a new history. An earlier install would adopt resources that are about to be deleted.'),
 		],
 		recommended: finalizers.length === 0 ? null : 'wait',
 		avoid: [

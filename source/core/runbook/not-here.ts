@@ -1,8 +1,8 @@
-import {lastRevision} from '../ledger/believed.ts';
-import {elsewhereEvidence, elsewhereOf, placesInWords} from './elsewhere.ts';
-import {deployedNow, firstLine, notSeen, seenAt} from './evidence.ts';
-import {lineOf, logFault} from './log-faults.ts';
-import {upgradeOption} from './options.ts';
+import {getLastRevision} from '../ledger/believed.ts';
+import {buildSameNameEvidence, getSameNameReleases, formatSameNameLocations} from './elsewhere.ts';
+import {buildDeployedEvidence, getFirstLine, createUncheckedEvidence, createEvidence} from './evidence.ts';
+import {formatLogLocation, findLogError} from './log-faults.ts';
+import {buildUpgradeOption} from './options.ts';
 import type {Facts, Finding} from './types.ts';
 
 /**
@@ -11,37 +11,37 @@ import type {Facts, Finding} from './types.ts';
  * Helm prints the same error for a wrong namespace, context or storage driver (verified on Helm 3.22.0 and 4.3.1). A
  * release of the same name elsewhere is therefore reported first, because installing here would duplicate it.
  */
-export const notHere = (facts: Facts): Finding | null => {
-	const {history, release, elsewhere, remains} = facts;
-	const said = logFault(facts, 'no-deployed-release', 'history-hole');
-	if (said === null || history.revisions.length > 0 || (remains.known && remains.value.length > 0)) {
+export const checkReleaseNotFound = (facts: Facts): Finding | null => {
+	const {history, release, elsewhere, leftovers: remains} = facts;
+	const logError = findLogError(facts, 'no-deployed-release', 'history-hole');
+	if (logError === null || history.revisions.length > 0 || (remains.known && remains.value.length > 0)) {
 		return null;
 	}
 
-	const found = elsewhereOf(facts).length > 0;
-	const whole = `release ${release.name} ${release.namespace === null ? 'here' : `in namespace ${release.namespace}`}`;
-	const what = whole.length < 60 ? whole : 'release of this name here';
+	const existsElsewhere = getSameNameReleases(facts).length > 0;
+	const fullSubject = `release ${release.name} ${release.namespace === null ? 'here' : `in namespace ${release.namespace}`}`;
+	const subject = fullSubject.length < 60 ? fullSubject : 'release of this name here';
 	return {
 		row: 'no-deployed-release',
 		severity: 'critical',
 		confidence: elsewhere.known ? 'likely' : 'cannot-tell',
-		title: found ? `There is no ${what}, but one exists elsewhere.` : `There is no ${what}: nothing to upgrade.`,
-		meaning: found
-			? `The release is in ${placesInWords(facts)}: the command used the wrong namespace or storage driver.`
+		title: existsElsewhere ? `There is no ${subject}, but one exists elsewhere.` : `There is no ${subject}: nothing to upgrade.`,
+		meaning: existsElsewhere
+			? `The release is in ${formatSameNameLocations(facts)}: the command used the wrong namespace or storage driver.`
 			: (elsewhere.known ? 'It was never installed here, its records were deleted, or it uses another storage driver.' : 'Other namespaces could not be checked with your permissions.'),
 		evidence: [
-			seenAt(`failed: ${firstLine(said.text)}`, lineOf(facts, said)),
-			...elsewhereEvidence(facts),
-			notSeen('records in other storage drivers or clusters', 'not read'),
+			createEvidence(`failed: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
+			...buildSameNameEvidence(facts),
+			createUncheckedEvidence('records in other storage drivers or clusters', 'not read'),
 		],
-		options: [found
+		options: [existsElsewhere
 			? {
-				...upgradeOption('Upgrades the existing release instead of installing a duplicate.'),
+				...buildUpgradeOption('Upgrades the existing release instead of installing a duplicate.'),
 				title: 'Upgrade the existing release',
 				needs: 'the release\'s namespace, context and storage driver; then your chart and values',
 			}
 			: {
-				...upgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
+				...buildUpgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
 				needs: 'confirmation that the namespace, context and HELM_DRIVER are correct; then your chart and values: run helm upgrade --install',
 			}],
 		recommended: null,
@@ -56,10 +56,10 @@ export const notHere = (facts: Facts): Finding | null => {
  * Handles a log that reports no deployed release although one is deployed here. The command must have used another
  * namespace, context or storage driver.
  */
-export const ranElsewhere = (facts: Facts): Finding | null => {
-	const said = logFault(facts, 'no-deployed-release');
-	const last = lastRevision(facts.history);
-	if (said === null || last?.status !== 'deployed') {
+export const checkWrongLocation = (facts: Facts): Finding | null => {
+	const logError = findLogError(facts, 'no-deployed-release');
+	const last = getLastRevision(facts.history);
+	if (logError === null || last?.status !== 'deployed') {
 		return null;
 	}
 
@@ -70,13 +70,13 @@ export const ranElsewhere = (facts: Facts): Finding | null => {
 		title: `Revision ${last.revision} is deployed here: the command in the log ran somewhere else.`,
 		meaning: 'Helm also reports "has no deployed releases" for a wrong namespace, context or storage driver. The error is not about this release.',
 		evidence: [
-			seenAt(`failed: ${firstLine(said.text)}`, lineOf(facts, said)),
-			deployedNow(last),
-			...elsewhereEvidence(facts),
-			notSeen('the namespace, context and driver of the failed command', 'ask whoever ran it'),
+			createEvidence(`failed: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
+			buildDeployedEvidence(last),
+			...buildSameNameEvidence(facts),
+			createUncheckedEvidence('the namespace, context and driver of the failed command', 'ask whoever ran it'),
 		],
 		options: [{
-			...upgradeOption('The release that is here is upgraded, and nothing is installed twice.'),
+			...buildUpgradeOption('The release that is here is upgraded, and nothing is installed twice.'),
 			title: 'Rerun against the right release',
 			needs: `the same command with the namespace, context and HELM_DRIVER of the intended release${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
 		}],

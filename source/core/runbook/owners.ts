@@ -1,15 +1,15 @@
-import {readByHelm} from '../ledger/believed.ts';
-import {describeText} from '../ledger/description.ts';
+import {getRevisionsVisibleToHelm} from '../ledger/believed.ts';
+import {parseDescription} from '../ledger/description.ts';
 import type {History, Revision} from '../ledger/types.ts';
-import {libraryManagers} from '../ledger/writers.ts';
+import {helmSdkFieldManagers} from '../ledger/writers.ts';
 import {splitManifest} from '../manifest/split.ts';
-import {isApiObject, objectAt, textAt} from '../object/api-value.ts';
-import {objectKeys, toolMarks, type Tool} from '../ownership/tool-marks.ts';
-import type {Owner} from '../ownership/types.ts';
+import {isApiObject, getObjectField, getStringField} from '../object/api-value.ts';
+import {toolTrackingKeys, findToolMarkers, type DeploymentTool} from '../ownership/tool-marks.ts';
+import type {ExternalOwner} from '../ownership/types.ts';
 import type {JsonValue} from '../record/types.ts';
 
 /** Label and annotation prefixes that appear on a release record only if the given tool added them. */
-const onRecords: ReadonlyArray<readonly [string, Tool]> = [
+const toolPrefixesOnRecords: ReadonlyArray<readonly [string, DeploymentTool]> = [
 	['helm.toolkit.fluxcd.io/', 'flux'],
 	['argocd.argoproj.io/', 'argocd'],
 	['app.terraform.io/', 'terraform'],
@@ -21,75 +21,75 @@ const onRecords: ReadonlyArray<readonly [string, Tool]> = [
 	['crossplane.io/', 'crossplane'],
 ];
 
-const where = ({revision, record}: Revision): string => revision === null ? record.object.name : `record ${revision}`;
+const formatRecordSource = ({revision, record}: Revision): string => revision === null ? record.object.name : `record ${revision}`;
 
-const byWriter = (revision: Revision): readonly Owner[] => revision.record.object.writers.flatMap(({manager}) => {
-	const name = Object.keys(libraryManagers).find(candidate => manager.startsWith(candidate));
-	return name === undefined ? [] : [{tool: libraryManagers[name as keyof typeof libraryManagers], mark: `written by ${manager}`, where: where(revision)}];
+const findOwnersByFieldManager = (revision: Revision): readonly ExternalOwner[] => revision.record.object.writers.flatMap(({manager}) => {
+	const name = Object.keys(helmSdkFieldManagers).find(candidate => manager.startsWith(candidate));
+	return name === undefined ? [] : [{tool: helmSdkFieldManagers[name as keyof typeof helmSdkFieldManagers], mark: `written by ${manager}`, where: formatRecordSource(revision)}];
 });
 
-const byMarks = (revision: Revision): readonly Owner[] => {
+const findOwnersByRecordMetadata = (revision: Revision): readonly ExternalOwner[] => {
 	const {labels, annotations} = revision.record.object;
 	return [...Object.keys(labels), ...Object.keys(annotations)].flatMap(key => {
-		const found = onRecords.find(([prefix]) => key.startsWith(prefix));
-		return found === undefined ? [] : [{tool: found[1], mark: key, where: where(revision)}];
+		const found = toolPrefixesOnRecords.find(([prefix]) => key.startsWith(prefix));
+		return found === undefined ? [] : [{tool: found[1], mark: key, where: formatRecordSource(revision)}];
 	});
 };
 
-const byText = (revision: Revision): readonly Owner[] => describeText(revision.description).kind === 'unlocked-by-flux' ? [{tool: 'flux', mark: 'unlock message in the description', where: where(revision)}] : [];
+const findOwnersByDescription = (revision: Revision): readonly ExternalOwner[] => parseDescription(revision.description).kind === 'unlocked-by-flux' ? [{tool: 'flux', mark: 'unlock message in the description', where: formatRecordSource(revision)}] : [];
 
-const property = (value: JsonValue | undefined, key: string): JsonValue | undefined => value !== null && typeof value === 'object' && !Array.isArray(value) && Object.hasOwn(value, key) ? (value as Readonly<Record<string, JsonValue>>)[key] : undefined;
+const getJsonProperty = (value: JsonValue | undefined, key: string): JsonValue | undefined => value !== null && typeof value === 'object' && !Array.isArray(value) && Object.hasOwn(value, key) ? (value as Readonly<Record<string, JsonValue>>)[key] : undefined;
 
 /** Parses the whole body, which can be megabytes, so callers first check that the text contains a relevant key. */
-const chartAnnotations = (json: string): JsonValue | undefined => {
+const parseChartAnnotations = (json: string): JsonValue | undefined => {
 	try {
-		const chart = property(JSON.parse(json) as JsonValue, 'chart');
-		return property(property(chart, 'metadata'), 'annotations');
+		const chart = getJsonProperty(JSON.parse(json) as JsonValue, 'chart');
+		return getJsonProperty(getJsonProperty(chart, 'metadata'), 'annotations');
 	} catch {
 		return undefined;
 	}
 };
 
 /** Charts packaged with k3s and RKE2 have a bundle ID although Fleet does not manage them. */
-const bundled = new Set(['k3s', 'rke2']);
+const k3sBundleIds = new Set(['k3s', 'rke2']);
 
 /** The Rancher catalog and Fleet add chart annotations at install time. */
-const byChart = (revision: Revision): readonly Owner[] => {
+const findOwnersByChart = (revision: Revision): readonly ExternalOwner[] => {
 	const json = revision.record.decoded?.release?.json ?? '';
 	const keys = ['fleet.cattle.io/bundle-id', 'catalog.cattle.io/ui-source-repo'].filter(key => json.includes(`"${key}"`));
-	const annotations = keys.length === 0 ? undefined : chartAnnotations(json);
+	const annotations = keys.length === 0 ? undefined : parseChartAnnotations(json);
 	return keys.flatMap(key => {
-		const value = property(annotations, key);
+		const value = getJsonProperty(annotations, key);
 		if (typeof value !== 'string' || value === '') {
 			return [];
 		}
 
-		const tool: Tool = key.startsWith('catalog') ? 'rancher' : (bundled.has(value) ? 'k3s' : 'fleet');
-		return [{tool, mark: `${key}=${value}`, where: `chart in ${where(revision)}`}];
+		const tool: DeploymentTool = key.startsWith('catalog') ? 'rancher' : (k3sBundleIds.has(value) ? 'k3s' : 'fleet');
+		return [{tool, mark: `${key}=${value}`, where: `chart in ${formatRecordSource(revision)}`}];
 	});
 };
 
-const byManifest = (revision: Revision): readonly Owner[] => {
+const findOwnersByManifest = (revision: Revision): readonly ExternalOwner[] => {
 	const manifest = revision.record.decoded?.release?.manifest ?? '';
-	const marks = objectKeys.filter(([key]) => manifest.includes(key));
-	if (marks.length === 0) {
+	const markers = toolTrackingKeys.filter(([key]) => manifest.includes(key));
+	if (markers.length === 0) {
 		return [];
 	}
 
 	const documents = splitManifest(manifest);
-	return marks.flatMap(([key, tool]) => {
+	return markers.flatMap(([key, tool]) => {
 		const document = documents.find(({labels, annotations}) => Object.hasOwn(labels, key) || Object.hasOwn(annotations, key));
-		return document === undefined ? [] : [{tool, mark: key, where: `${document.kind ?? 'object'}/${document.name ?? '?'} in ${where(revision)}`}];
+		return document === undefined ? [] : [{tool, mark: key, where: `${document.kind ?? 'object'}/${document.name ?? '?'} in ${formatRecordSource(revision)}`}];
 	});
 };
 
-const byLive = (object: JsonValue): readonly Owner[] => isApiObject(object)
-	? toolMarks(object).map(({tool, mark}) => ({tool, mark, where: `live ${textAt(object, 'kind') ?? 'object'}/${textAt(objectAt(object, 'metadata'), 'name') ?? '?'}`}))
+const findOwnersByLiveResource = (object: JsonValue): readonly ExternalOwner[] => isApiObject(object)
+	? findToolMarkers(object).map(({tool, mark}) => ({tool, mark, where: `live ${getStringField(object, 'kind') ?? 'object'}/${getStringField(getObjectField(object, 'metadata'), 'name') ?? '?'}`}))
 	: [];
 
 /** Returns the revisions from the latest back to the previous successful one. Owners of older revisions are ignored. */
-const recent = (history: History): readonly Revision[] => {
-	const revisions = readByHelm(history);
+const getRecentRevisions = (history: History): readonly Revision[] => {
+	const revisions = getRevisionsVisibleToHelm(history);
 	const completed = revisions.findIndex(({completed}, index) => index > 0 && completed === true);
 	return revisions.slice(0, completed === -1 ? 2 : completed + 1);
 };
@@ -101,14 +101,14 @@ const recent = (history: History): readonly Revision[] => {
  * records, so it is detected only on resources. `live` is needed because metadata added at apply time is not in the
  * stored manifest. `declaredOwners` are owners already identified from their own custom resources.
  */
-export const ownersOf = (history: History, live: readonly JsonValue[] = [], makers: readonly Owner[] = []): readonly Owner[] => {
-	const revisions = recent(history);
+export const findExternalOwners = (history: History, live: readonly JsonValue[] = [], declaredOwners: readonly ExternalOwner[] = []): readonly ExternalOwner[] => {
+	const revisions = getRecentRevisions(history);
 	const [last] = revisions;
 	const found = [
-		...revisions.flatMap(revision => [...byMarks(revision), ...byWriter(revision), ...byText(revision)]),
-		...(last === undefined ? [] : [...byChart(last), ...byManifest(last)]),
-		...live.flatMap(object => byLive(object)),
-		...makers,
+		...revisions.flatMap(revision => [...findOwnersByRecordMetadata(revision), ...findOwnersByFieldManager(revision), ...findOwnersByDescription(revision)]),
+		...(last === undefined ? [] : [...findOwnersByChart(last), ...findOwnersByManifest(last)]),
+		...live.flatMap(object => findOwnersByLiveResource(object)),
+		...declaredOwners,
 	];
 	return found.filter(({tool}, index) => found.findIndex(owner => owner.tool === tool) === index);
 };

@@ -1,2 +1,2 @@
 /** Kinds whose deletion also destroys data or other resources. */
-export const preciousKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'CustomResourceDefinition', 'Namespace']);
+export const dataLossKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'CustomResourceDefinition', 'Namespace']);

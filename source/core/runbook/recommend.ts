@@ -1,21 +1,21 @@
-import {readByHelm} from '../ledger/believed.ts';
-import {describeText, type DescriptionKind} from '../ledger/description.ts';
-import {isElsewhere} from '../ledger/elsewhere.ts';
+import {getRevisionsVisibleToHelm} from '../ledger/believed.ts';
+import {parseDescription, type DescriptionKind} from '../ledger/description.ts';
+import {isMisplacedRecord} from '../ledger/elsewhere.ts';
 import {isPending} from '../ledger/status.ts';
 import type {History, Revision} from '../ledger/types.ts';
-import {lastHelmWrite} from '../ledger/writers.ts';
+import {getLastHelmWriteTime} from '../ledger/writers.ts';
 import type {StoredApis} from '../manifest/stored-apis.ts';
-import {notAsked, type Known} from '../problem/known.ts';
-import {goneApis} from './gone-apis.ts';
-import {rollbackTarget} from './rollback-target.ts';
+import {notRequested, type MaybeKnown} from '../problem/known.ts';
+import {getRemovedApisForRevision} from './gone-apis.ts';
+import {getRollbackTarget} from './rollback-target.ts';
 import type {Recommendation} from './types.ts';
 
-type Passed = Recommendation['passedOver'][number];
+type SkippedRevision = Recommendation['passedOver'][number];
 
-const manifestOf = ({record}: Revision): string | null => record.decoded?.release?.manifest ?? null;
+const getRevisionManifest = ({record}: Revision): string | null => record.decoded?.release?.manifest ?? null;
 
 /** How a revision ended according to its description, regardless of its status. */
-const ends: Readonly<Partial<Record<DescriptionKind, string>>> = {
+const outcomeByDescriptionKind: Readonly<Partial<Record<DescriptionKind, string>>> = {
 	'upgrade-failed': 'it failed',
 	'rollback-failed': 'it failed',
 	'release-failed': 'it failed',
@@ -26,27 +26,27 @@ const ends: Readonly<Partial<Record<DescriptionKind, string>>> = {
 	deleting: 'it was being uninstalled',
 };
 
-const howItEnded = ({status, description}: Revision): string => {
-	const said = ends[describeText(description).kind] ?? (status === 'failed' ? 'it failed' : null);
-	return said === null ? `it did not complete (${status ?? 'no status'})` : `${said}${status === 'superseded' || status === 'deployed' ? `, although its status is ${status}` : ''}`;
+const describeUnsuccessfulOutcome = ({status, description}: Revision): string => {
+	const outcome = outcomeByDescriptionKind[parseDescription(description).kind] ?? (status === 'failed' ? 'it failed' : null);
+	return outcome === null ? `it did not complete (${status ?? 'no status'})` : `${outcome}${status === 'superseded' || status === 'deployed' ? `, although its status is ${status}` : ''}`;
 };
 
-type Ground = {readonly apis: Known<StoredApis>} & {readonly last: Revision};
+type TargetContext = {readonly apis: MaybeKnown<StoredApis>} & {readonly last: Revision};
 
 /** Explains why Helm cannot build a manifest on this cluster. Returns null if it can, or if discovery did not run. */
-const unbuildable = ({revision}: Revision, ground: Ground): string | null => {
-	const [gone] = goneApis(ground, revision);
-	return gone === undefined ? null : `its manifest uses ${gone.apiVersion} ${gone.kind}, which the cluster no longer serves`;
+const explainUnbuildable = ({revision}: Revision, context: TargetContext): string | null => {
+	const [removed] = getRemovedApisForRevision(context, revision);
+	return removed === undefined ? null : `its manifest uses ${removed.apiVersion} ${removed.kind}, which the cluster no longer serves`;
 };
 
 /** Explains why a revision is not a suitable rollback target, or returns null if it is. */
-const against = (revision: Revision, ground: Ground): string | null => {
-	const {last} = ground;
+const findSkipReason = (revision: Revision, context: TargetContext): string | null => {
+	const {last} = context;
 	if (revision.record.decoded === null) {
 		return 'its record body was not read';
 	}
 
-	if (isElsewhere(revision)) {
+	if (isMisplacedRecord(revision)) {
 		return 'its record was moved or copied from elsewhere';
 	}
 
@@ -55,62 +55,62 @@ const against = (revision: Revision, ground: Ground): string | null => {
 	}
 
 	if (revision.completed === false) {
-		return howItEnded(revision);
+		return describeUnsuccessfulOutcome(revision);
 	}
 
 	if (revision.completed === null) {
 		return 'its record does not show whether it succeeded';
 	}
 
-	return last.status === 'deployed' && manifestOf(revision) === manifestOf(last) ? `it has the same manifest as revision ${last.revision}` : unbuildable(revision, ground);
+	return last.status === 'deployed' && getRevisionManifest(revision) === getRevisionManifest(last) ? `it has the same manifest as revision ${last.revision}` : explainUnbuildable(revision, context);
 };
 
-const passedOver = (revisions: readonly Revision[], ground: Ground): readonly Passed[] => revisions.flatMap(revision => revision.revision === null
+const listSkippedRevisions = (revisions: readonly Revision[], context: TargetContext): readonly SkippedRevision[] => revisions.flatMap(revision => revision.revision === null
 	? []
 	: [{
 		revision: revision.revision,
-		why: against(revision, ground) ?? 'it succeeded, but is not the intended target',
+		why: findSkipReason(revision, context) ?? 'it succeeded, but is not the intended target',
 	}]);
 
 /**
  * An uninstall supersedes deployed revisions as its last step. A revision superseded longer ago than this was
  * superseded by a successful upgrade instead.
  */
-const uninstallEnd = 5000;
+const uninstallSupersedeWindowMs = 5000;
 
 /**
  * Whether the uninstalled revision had succeeded, which is the case if it superseded its predecessor before the
  * uninstall.
  */
-const ranUntilUninstall = (last: Revision, below: Revision | undefined): boolean => {
-	const superseded = below?.status === 'superseded' ? lastHelmWrite(below.record.object) : null;
-	const uninstalled = lastHelmWrite(last.record.object);
-	return superseded !== null && uninstalled !== null && superseded < uninstalled - uninstallEnd;
+const ranUntilUninstall = (last: Revision, older: Revision | undefined): boolean => {
+	const superseded = older?.status === 'superseded' ? getLastHelmWriteTime(older.record.object) : null;
+	const uninstalled = getLastHelmWriteTime(last.record.object);
+	return superseded !== null && uninstalled !== null && superseded < uninstalled - uninstallSupersedeWindowMs;
 };
 
-const first = (revision: Revision, why: string, passed: readonly Passed[] = []): Recommendation => ({revision: revision.revision, why, passedOver: passed});
+const createRecommendation = (revision: Revision, why: string, skipped: readonly SkippedRevision[] = []): Recommendation => ({revision: revision.revision, why, passedOver: skipped});
 
 /** Handles the statuses of the latest revision that determine the target without a search through the history. */
-const byState = (ground: Ground, below: readonly Revision[]): Recommendation | null => {
-	const {last} = ground;
+const recommendFromLatestStatus = (context: TargetContext, older: readonly Revision[]): Recommendation | null => {
+	const {last} = context;
 	if (last.status === 'pending-rollback') {
-		const wanted = rollbackTarget(last);
-		const index = below.findIndex(({revision}) => revision === wanted);
-		const target = below[index];
-		return target === undefined || against(target, ground) !== null
+		const targetRevision = getRollbackTarget(last);
+		const index = older.findIndex(({revision}) => revision === targetRevision);
+		const target = older[index];
+		return target === undefined || findSkipReason(target, context) !== null
 			? null
-			: first(target, `revision ${wanted} succeeded and was the target of the interrupted rollback`, below.slice(0, index).map(revision => ({
+			: createRecommendation(target, `revision ${targetRevision} succeeded and was the target of the interrupted rollback`, older.slice(0, index).map(revision => ({
 				revision: revision.revision ?? 0,
-				why: against(revision, ground) ?? 'the interrupted rollback was reverting it',
+				why: findSkipReason(revision, context) ?? 'the interrupted rollback was reverting it',
 			})));
 	}
 
 	if (last.status === 'superseded' && last.completed === true) {
-		return first(last, 'the latest readable revision; it succeeded, and its successor is missing');
+		return createRecommendation(last, 'the latest readable revision; it succeeded, and its successor is missing');
 	}
 
 	const uninstalled = last.status === 'uninstalled' || last.status === 'uninstalling';
-	return uninstalled && (below.length === 0 || ranUntilUninstall(last, below[0])) ? first(last, 'it was running until the uninstall') : null;
+	return uninstalled && (older.length === 0 || ranUntilUninstall(last, older[0])) ? createRecommendation(last, 'it was running until the uninstall') : null;
 };
 
 /**
@@ -120,8 +120,8 @@ const byState = (ground: Ground, below: readonly Revision[]): Recommendation | n
  * An interrupted rollback keeps the target that the user chose. A revision with an unknown outcome is the last resort.
  * Every skipped revision is listed with a reason, such as a removed API.
  */
-export const recommendRevision = (history: History, apis: Known<StoredApis> = notAsked): Recommendation => {
-	const [last, ...below] = readByHelm(history);
+export const recommendRevision = (history: History, apis: MaybeKnown<StoredApis> = notRequested): Recommendation => {
+	const [last, ...older] = getRevisionsVisibleToHelm(history);
 	if (last === undefined) {
 		return {revision: null, why: 'Helm finds no readable record of this release', passedOver: []};
 	}
@@ -130,30 +130,30 @@ export const recommendRevision = (history: History, apis: Known<StoredApis> = no
 		return {revision: null, why: 'a record was moved or copied, so Helm would act in the wrong place', passedOver: []};
 	}
 
-	const ground: Ground = {apis, last};
-	const decided = byState(ground, below);
+	const context: TargetContext = {apis, last};
+	const decided = recommendFromLatestStatus(context, older);
 	if (decided !== null) {
 		return decided;
 	}
 
-	const index = below.findIndex(revision => against(revision, ground) === null);
+	const index = older.findIndex(revision => findSkipReason(revision, context) === null);
 	if (index !== -1) {
-		return first(below[index]!, last.status === 'deployed' ? 'the last successful revision with a different manifest' : 'the last successful revision', passedOver(below.slice(0, index), ground));
+		return createRecommendation(older[index]!, last.status === 'deployed' ? 'the last successful revision with a different manifest' : 'the last successful revision', listSkippedRevisions(older.slice(0, index), context));
 	}
 
-	const unknown = below.findIndex(revision => revision.completed === null && revision.record.decoded !== null && !isElsewhere(revision) && unbuildable(revision, ground) === null);
+	const unknown = older.findIndex(revision => revision.completed === null && revision.record.decoded !== null && !isMisplacedRecord(revision) && explainUnbuildable(revision, context) === null);
 	return unknown === -1
-		? {revision: null, why: below.length === 0 ? 'there is no older revision' : 'no older revision succeeded', passedOver: passedOver(below, ground)}
-		: first(below[unknown]!, 'no older revision is known to have succeeded, but this one may have', passedOver(below.slice(0, unknown), ground));
+		? {revision: null, why: older.length === 0 ? 'there is no older revision' : 'no older revision succeeded', passedOver: listSkippedRevisions(older, context)}
+		: createRecommendation(older[unknown]!, 'no older revision is known to have succeeded, but this one may have', listSkippedRevisions(older.slice(0, unknown), context));
 };
 
 /**
  * Like `recommendRevision`, but returns no target if the latest manifest uses a removed API. Helm 3 and 4 build that
  * manifest for every rollback.
  */
-export const recommendTarget = ({history, apis}: {readonly history: History; readonly apis: Known<StoredApis>}): Recommendation => {
-	const [last] = readByHelm(history);
-	const why = last === undefined ? null : unbuildable(last, {apis, last});
+export const recommendTarget = ({history, apis}: {readonly history: History; readonly apis: MaybeKnown<StoredApis>}): Recommendation => {
+	const [last] = getRevisionsVisibleToHelm(history);
+	const why = last === undefined ? null : explainUnbuildable(last, {apis, last});
 	return last === undefined || why === null
 		? recommendRevision(history, apis)
 		: {revision: null, why: `Helm builds the manifest of revision ${last.revision} for every rollback, and ${why.replace('its manifest', 'it')}`, passedOver: []};

@@ -2,84 +2,84 @@ import type {Confidence} from '../explain/confidence.ts';
 import {explainLog} from '../explain/explain-log.ts';
 import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
-import {deployedRevision, lastRevision} from '../ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../ledger/believed.ts';
 import type {Revision} from '../ledger/types.ts';
 import {isRollback} from './base.ts';
-import {deployedNow, described, firstLine, inRecord, notSeen, seenAt, writtenBy} from './evidence.ts';
-import {hookNames, startedHooks} from './hooks.ts';
-import {leavesRecord, lineOf, logFaults} from './log-faults.ts';
-import {rollbackOption, upgradeOption} from './options.ts';
+import {buildDeployedEvidence, summarizeDescription, getFirstLine, createRecordEvidence, createUncheckedEvidence, createEvidence, buildWriterEvidence} from './evidence.ts';
+import {formatHookNames, findStartedHooks} from './hooks.ts';
+import {leavesRecord, formatLogLocation, getLogErrors} from './log-faults.ts';
+import {buildRollbackOption, buildUpgradeOption} from './options.ts';
 import {recommendRevision} from './recommend.ts';
-import {rollbackTarget} from './rollback-target.ts';
+import {getRollbackTarget} from './rollback-target.ts';
 import type {Evidence, Facts, Finding, Option, OptionId} from './types.ts';
 
 /**
  * Why an operation failed, according to the latest record, or to a log if the failure left no record. `said` is the
  * parsed error.
  */
-export type Refusal = {
+export type OperationFailure = {
 	/** The failed revision, or null if the error appears only in a log. */
 	readonly revision: Revision | null;
 	readonly row: RuleId;
 	readonly confidence: Confidence;
-	readonly said: ExplainFinding;
+	readonly parsed: ExplainFinding;
 	/** The source of the error, such as `record 3` or `upgrade.log line 12`. */
 	readonly where: string;
 };
 
 // Every rule parses the same descriptions, and a description never changes.
-const known = new WeakMap<Revision, ExplainFinding | null>();
+const revisionErrorCache = new WeakMap<Revision, ExplainFinding | null>();
 
 /** A hook that failed because its resource already exists belongs to `hook-leftover`. */
-const rowOf = ({row, alternatives}: ExplainFinding): RuleId => row === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : row;
+const getFailureRuleId = ({row: ruleId, alternatives}: ExplainFinding): RuleId => ruleId === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : ruleId;
 
 /**
  * Parses a revision's description with the log parser, so that both give the same result. Returns null if it has no
  * known error.
  */
-export const saidOf = (revision: Revision): ExplainFinding | null => {
-	const found = known.has(revision) ? known.get(revision)! : explainLog(revision.description ?? '')[0] ?? null;
-	known.set(revision, found);
+export const parseRevisionError = (revision: Revision): ExplainFinding | null => {
+	const found = revisionErrorCache.has(revision) ? revisionErrorCache.get(revision)! : explainLog(revision.description ?? '')[0] ?? null;
+	revisionErrorCache.set(revision, found);
 	return found;
 };
 
-const byRecord = ({history}: Facts): Refusal | null => {
-	const last = lastRevision(history);
-	const said = last?.status === 'failed' ? saidOf(last) : null;
-	return last === null || said === null
+const findFailureInRecord = ({history}: Facts): OperationFailure | null => {
+	const last = getLastRevision(history);
+	const parsedError = last?.status === 'failed' ? parseRevisionError(last) : null;
+	return last === null || parsedError === null
 		? null
 		: {
-			revision: last, row: rowOf(said), confidence: said.confidence, said, where: `record ${last.revision}`,
+			revision: last, row: getFailureRuleId(parsedError), confidence: parsedError.confidence, parsed: parsedError, where: `record ${last.revision}`,
 		};
 };
 
 /** A log alone is never certain, because it may be outdated or from another cluster. */
-const byLog = (facts: Facts, row: RuleId): Refusal | null => {
-	const said = logFaults(facts).find(fault => rowOf(fault) === row && isPresent(facts, fault)) ?? null;
-	return said === null
+const findFailureInLog = (facts: Facts, ruleId: RuleId): OperationFailure | null => {
+	const parsedError = getLogErrors(facts).find(logError => getFailureRuleId(logError) === ruleId && mayStillApply(facts, logError)) ?? null;
+	return parsedError === null
 		? null
 		: {
-			revision: null, row, confidence: said.confidence === 'certain' ? 'likely' : said.confidence, said, where: lineOf(facts, said),
+			revision: null, row: ruleId, confidence: parsedError.confidence === 'certain' ? 'likely' : parsedError.confidence, parsed: parsedError, where: formatLogLocation(facts, parsedError),
 		};
 };
 
 /** Rules that are decided by the release records. A log cannot override them. */
-const ofRecords: ReadonlySet<RuleId> = new Set(['stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'operation-in-progress', 'final-write-lost', 'corrupt-record', 'ledger-mismatch', 'uninstalled-kept', 'failed-but-serving', 'no-deployed-release', 'history-hole']);
+const recordBasedRules: ReadonlySet<RuleId> = new Set(['stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'operation-in-progress', 'final-write-lost', 'corrupt-record', 'ledger-mismatch', 'uninstalled-kept', 'failed-but-serving', 'no-deployed-release', 'history-hole']);
 
 /** A log error can still apply if the release has no records, or if the error leaves none and no record reports it. */
-export const isPresent = ({history}: Pick<Facts, 'history'>, fault: ExplainFinding): boolean => !ofRecords.has(fault.row)
-	&& (history.revisions.length === 0 || (!leavesRecord(fault) && !history.revisions.some(revision => saidOf(revision)?.row === fault.row)));
+export const mayStillApply = ({history}: Pick<Facts, 'history'>, logError: ExplainFinding): boolean => !recordBasedRules.has(logError.row)
+	&& (history.revisions.length === 0 || (!leavesRecord(logError) && !history.revisions.some(revision => parseRevisionError(revision)?.row === logError.row)));
 
 /**
  * Finds the last operation's failure in the latest record's description, or otherwise in the log. Returns null unless
  * the error belongs to the given rule.
  */
-export const refusalOf = (facts: Facts, row: RuleId): Refusal | null => {
-	const found = byRecord(facts);
-	return found?.row === row ? found : byLog(facts, row);
+export const findOperationFailure = (facts: Facts, ruleId: RuleId): OperationFailure | null => {
+	const found = findFailureInRecord(facts);
+	return found?.row === ruleId ? found : findFailureInLog(facts, ruleId);
 };
 
-const operations: ReadonlyArray<readonly [RegExp, string]> = [
+const operationPatterns: ReadonlyArray<readonly [RegExp, string]> = [
 	[/installation\s+failed|continue with install|helm install/iv, 'Install'],
 	[/upgrade\s+failed|continue with update|upgrade "|helm upgrade/iv, 'Upgrade'],
 	[/rollback "|helm rollback/iv, 'Rollback'],
@@ -87,12 +87,12 @@ const operations: ReadonlyArray<readonly [RegExp, string]> = [
 ];
 
 /** Examples: `Upgrade to revision 4`, `Install`. Without a record, the operation is inferred from the error text. */
-export const whatFailed = ({revision, said}: Pick<Refusal, 'revision' | 'said'>): string => {
+export const formatFailedOperation = ({revision, parsed: parsedError}: Pick<OperationFailure, 'revision' | 'parsed'>): string => {
 	if (revision === null) {
-		return operations.find(([pattern]) => pattern.test(said.text))?.[1] ?? 'The Helm command';
+		return operationPatterns.find(([pattern]) => pattern.test(parsedError.text))?.[1] ?? 'The Helm command';
 	}
 
-	const to = rollbackTarget(revision);
+	const to = getRollbackTarget(revision);
 	if (isRollback(revision)) {
 		return to === null ? `Rollback (revision ${revision.revision})` : `Rollback to revision ${to}`;
 	}
@@ -101,72 +101,72 @@ export const whatFailed = ({revision, said}: Pick<Refusal, 'revision' | 'said'>)
 };
 
 /** The rule-specific parts of a finding about a failed operation. */
-export type Told = {
+export type FailureDetails = {
 	readonly title: string;
 	readonly meaning: string;
 	/** What must be fixed before the upgrade is retried. */
 	readonly needs: string;
 	readonly effect: string;
 	/** Omits the rollback option, because it would fail the same way or change nothing. */
-	readonly noWayBack?: boolean;
+	readonly isRollbackIneffective?: boolean;
 	/** Defaults to `upgrade`. Null recommends nothing. */
 	readonly recommended?: OptionId | null;
 	/** Options to list before the upgrade. */
 	readonly first?: readonly Option[];
-	readonly unseen: string;
+	readonly notChecked: string;
 	readonly avoid: readonly string[];
 };
 
-const wayBack = (facts: Facts, last: Revision): readonly Option[] => {
+const buildFailureRollbackOptions = (facts: Facts, last: Revision): readonly Option[] => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
-	const hooks = startedHooks(facts.history, last, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
-	return to === null || to === rollbackTarget(last)
+	const hooks = findStartedHooks(facts.history, last, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
+	return to === null || to === getRollbackTarget(last)
 		? []
-		: [rollbackOption(facts, {
+		: [buildRollbackOption(facts, {
 			to,
 			risk: hooks.length > 0 ? 'high' : 'medium',
-			warning: hooks.length === 0 ? 'This reverts the changes that were applied.' : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+			warning: hooks.length === 0 ? 'This reverts the changes that were applied.' : `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 		})];
 };
 
 /** Lists the error, the resource and field that it names, and the deployed revision. */
-export const refusalEvidence = (facts: Facts, {revision, said, where}: Refusal): readonly Evidence[] => {
-	const from = (what: string): Evidence => revision === null ? seenAt(what, where) : inRecord(revision, what);
+export const buildFailureEvidence = (facts: Facts, {revision, parsed: parsedError, where}: OperationFailure): readonly Evidence[] => {
+	const toEvidence = (what: string): Evidence => revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
 	return [
-		from(`failed: ${revision === null ? firstLine(said.text) : described(revision)}`),
-		...(said.object === null ? [] : [from(`resource: ${said.object}`)]),
-		...(said.path === null ? [] : [from(`field: ${said.path}`)]),
-		...(said.manager === null ? [] : [from(`field manager: ${said.manager}`)]),
-		...(revision === null ? noRecordOf(facts) : []),
-		deployedNow(deployedRevision(facts.history)),
-		...(revision === null ? [] : writtenBy(revision)),
+		toEvidence(`failed: ${revision === null ? getFirstLine(parsedError.text) : summarizeDescription(revision)}`),
+		...(parsedError.object === null ? [] : [toEvidence(`resource: ${parsedError.object}`)]),
+		...(parsedError.path === null ? [] : [toEvidence(`field: ${parsedError.path}`)]),
+		...(parsedError.manager === null ? [] : [toEvidence(`field manager: ${parsedError.manager}`)]),
+		...(revision === null ? buildUnrecordedFailureEvidence(facts) : []),
+		buildDeployedEvidence(getDeployedRevision(facts.history)),
+		...(revision === null ? [] : buildWriterEvidence(revision)),
 	];
 };
 
-const noRecordOf = ({history}: Facts): readonly Evidence[] => {
-	const last = lastRevision(history);
-	return last === null ? [] : [inRecord(last, `the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: the failure is older or left no record`)];
+const buildUnrecordedFailureEvidence = ({history}: Facts): readonly Evidence[] => {
+	const last = getLastRevision(history);
+	return last === null ? [] : [createRecordEvidence(last, `the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: the failure is older or left no record`)];
 };
 
 /** Builds the finding for a failed operation, with an option to retry the upgrade once the cause is fixed. */
-export const refusalFinding = (facts: Facts, refusal: Refusal, told: Told): Finding => ({
-	row: refusal.row,
+export const buildFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => ({
+	row: failure.row,
 	severity: 'warning',
-	confidence: refusal.confidence,
-	title: told.title,
-	meaning: told.meaning,
-	evidence: [...refusalEvidence(facts, refusal), notSeen(told.unseen, 'not read')],
+	confidence: failure.confidence,
+	title: details.title,
+	meaning: details.meaning,
+	evidence: [...buildFailureEvidence(facts, failure), createUncheckedEvidence(details.notChecked, 'not read')],
 	options: [
-		...(told.first ?? []),
-		{...upgradeOption(told.effect), needs: `${told.needs}; then your chart and values`},
-		...(told.noWayBack === true || refusal.revision === null ? [] : wayBack(facts, refusal.revision)),
+		...(details.first ?? []),
+		{...buildUpgradeOption(details.effect), needs: `${details.needs}; then your chart and values`},
+		...(details.isRollbackIneffective === true || failure.revision === null ? [] : buildFailureRollbackOptions(facts, failure.revision)),
 	],
-	recommended: refusal.confidence === 'cannot-tell' ? null : (told.recommended === undefined ? 'upgrade' : told.recommended),
-	avoid: told.avoid,
+	recommended: failure.confidence === 'cannot-tell' ? null : (details.recommended === undefined ? 'upgrade' : details.recommended),
+	avoid: details.avoid,
 });
 
 /** Formats an address as `Deployment api`. Returns `fallback` if the address is missing or too long for a title. */
-export const shortName = (object: string | null, fallback: string): string => {
+export const formatResourceForTitle = (object: string | null, fallback: string): string => {
 	const [kind = '', ...rest] = object?.split('/') ?? [];
 	const name = rest.at(-1) ?? '';
 	const short = `${kind.split('.')[0]} ${name}`;

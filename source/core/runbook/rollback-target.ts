@@ -1,8 +1,8 @@
-import {describeText} from '../ledger/description.ts';
+import {parseDescription} from '../ledger/description.ts';
 import type {Revision} from '../ledger/types.ts';
 
 /**
  * Reads the target from the field that Helm 4.3 stores, falling back to the description. Returns null if neither has
  * one.
  */
-export const rollbackTarget = (revision: Revision): number | null => revision.record.decoded?.release?.rollbackRevision ?? describeText(revision.description).rollbackTo;
+export const getRollbackTarget = (revision: Revision): number | null => revision.record.decoded?.release?.rollbackRevision ?? parseDescription(revision.description).rollbackTo;

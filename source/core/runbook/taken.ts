@@ -1,31 +1,31 @@
-import {joinAnd} from '../ledger/words.ts';
-import {takenObjects} from '../ownership/lists.ts';
+import {joinWithAnd} from '../ledger/words.ts';
+import {filterOwnedElsewhere} from '../ownership/lists.ts';
 import type {ObjectOwner, OwnedObject} from '../ownership/types.ts';
 import type {Facts, Finding, Option} from './types.ts';
 
 /** Returns the manifest resources that another release or a controller now owns. Empty if ownership was not read. */
-export const takenOf = ({ownership}: Pick<Facts, 'ownership'>): readonly OwnedObject[] => ownership.known ? takenObjects(ownership.value) : [];
+export const getForeignOwnedResources = ({ownership}: Pick<Facts, 'ownership'>): readonly OwnedObject[] => ownership.known ? filterOwnedElsewhere(ownership.value) : [];
 
-const takenIn = (facts: Pick<Facts, 'ownership'>, revision: number | null): readonly OwnedObject[] => revision === null ? [] : takenOf(facts).filter(({revisions}) => revisions.includes(revision));
+const getForeignOwnedInRevision = (facts: Pick<Facts, 'ownership'>, revision: number | null): readonly OwnedObject[] => revision === null ? [] : getForeignOwnedResources(facts).filter(({revisions}) => revisions.includes(revision));
 
 /** Examples: `release shop/other`, `Deployment/web`. */
-export const ownerName = (owner: ObjectOwner): string => owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : (owner.kind === 'controller' ? owner.by : 'nobody');
+export const formatResourceOwner = (owner: ObjectOwner): string => owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : (owner.kind === 'controller' ? owner.by : 'nobody');
 
 /** Names up to three resources: `ConfigMap/a, Secret/b, Service/c and 4 more`. */
-export const objectsInWords = (objects: ReadonlyArray<Pick<OwnedObject, 'kind' | 'name'>>): string => {
+export const formatResourceList = (objects: ReadonlyArray<Pick<OwnedObject, 'kind' | 'name'>>): string => {
 	const named = objects.slice(0, 3).map(({kind, name}) => `${kind}/${name}`);
-	return joinAnd(objects.length > 3 ? [...named, `${objects.length - 3} more`] : named);
+	return joinWithAnd(objects.length > 3 ? [...named, `${objects.length - 3} more`] : named);
 };
 
-const writes = (option: Option, facts: Facts): readonly OwnedObject[] => {
+const findForeignWrites = (option: Option, facts: Facts): readonly OwnedObject[] => {
 	switch (option.id) {
 		case 'rollback': {
-			return takenIn(facts, option.revision);
+			return getForeignOwnedInRevision(facts, option.revision);
 		}
 
 		case 'upgrade':
 		case 'uninstall': {
-			return takenIn(facts, facts.history.believed.last);
+			return getForeignOwnedInRevision(facts, facts.history.believed.last);
 		}
 
 		default: {
@@ -34,20 +34,20 @@ const writes = (option: Option, facts: Facts): readonly OwnedObject[] => {
 	}
 };
 
-const warned = (option: Option, taken: readonly OwnedObject[]): Option => {
-	const objects = objectsInWords(taken);
-	const whose = ownerName(taken[0]!.owner);
+const addOwnershipWarning = (option: Option, foreignOwned: readonly OwnedObject[]): Option => {
+	const objects = formatResourceList(foreignOwned);
+	const ownerLabel = formatResourceOwner(foreignOwned[0]!.owner);
 	switch (option.id) {
 		case 'rollback': {
-			return {...option, risk: 'high', effect: `${option.effect} Helm silently takes over ${objects} from ${whose} and overwrites the content.`};
+			return {...option, risk: 'high', effect: `${option.effect} Helm silently takes over ${objects} from ${ownerLabel} and overwrites the content.`};
 		}
 
 		case 'uninstall': {
-			return {...option, effect: `${option.effect} Helm before 4.3 also deletes ${objects}, which ${whose} uses.`};
+			return {...option, effect: `${option.effect} Helm before 4.3 also deletes ${objects}, which ${ownerLabel} uses.`};
 		}
 
 		default: {
-			return {...option, needs: `a chart without ${objects}, which ${whose} now owns; then ${option.needs ?? ''}`};
+			return {...option, needs: `a chart without ${objects}, which ${ownerLabel} now owns; then ${option.needs ?? ''}`};
 		}
 	}
 };
@@ -59,16 +59,16 @@ const warned = (option: Option, taken: readonly OwnedObject[]): Option => {
  * in the deployed manifest (verified on Helm 3.22.0 and 4.3.1). If such a rollback or uninstall was recommended,
  * marking the revision failed is recommended instead, when available.
  */
-export const guardTaken = (finding: Finding, facts: Facts): Finding => {
-	if (finding.row === 'stolen-object' || takenOf(facts).length === 0) {
+export const guardForeignOwnedResources = (finding: Finding, facts: Facts): Finding => {
+	if (finding.row === 'stolen-object' || getForeignOwnedResources(facts).length === 0) {
 		return finding;
 	}
 
 	const options = finding.options.map(option => {
-		const taken = writes(option, facts);
-		return taken.length === 0 ? option : warned(option, taken);
+		const foreignOwned = findForeignWrites(option, facts);
+		return foreignOwned.length === 0 ? option : addOwnershipWarning(option, foreignOwned);
 	});
 	const chosen = options.find(({id}) => id === finding.recommended);
-	const isBad = chosen !== undefined && (chosen.id === 'rollback' || chosen.id === 'uninstall') && writes(chosen, facts).length > 0;
-	return {...finding, options, recommended: isBad ? options.find(({id}) => id === 'mark-failed')?.id ?? null : finding.recommended};
+	const isUnsafe = chosen !== undefined && (chosen.id === 'rollback' || chosen.id === 'uninstall') && findForeignWrites(chosen, facts).length > 0;
+	return {...finding, options, recommended: isUnsafe ? options.find(({id}) => id === 'mark-failed')?.id ?? null : finding.recommended};
 };

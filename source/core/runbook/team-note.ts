@@ -1,4 +1,4 @@
-import {counted} from '../text/plural.ts';
+import {formatCount} from '../text/plural.ts';
 
 /** A team's addition to a runbook rule, from the config file. */
 export type TeamNote = {
@@ -13,10 +13,10 @@ export type TeamNote = {
 export type TeamNotes = ReadonlyMap<string, TeamNote>;
 
 /** Example: `note, 2 links`. */
-export const noteInWords = ({note, links, commands}: TeamNote): string => [
+export const summarizeTeamNote = ({note, links, commands}: TeamNote): string => [
 	...note === null ? [] : ['note'],
-	...links.length === 0 ? [] : [counted(links.length, 'link')],
-	...commands.length === 0 ? [] : [counted(commands.length, 'command')],
+	...links.length === 0 ? [] : [formatCount(links.length, 'link')],
+	...commands.length === 0 ? [] : [formatCount(commands.length, 'command')],
 ].join(', ');
 
-export const noteLines = ({note, links, commands}: TeamNote): readonly string[] => [...note?.split('\n') ?? [], ...links, ...commands];
+export const getTeamNoteLines = ({note, links, commands}: TeamNote): readonly string[] => [...note?.split('\n') ?? [], ...links, ...commands];

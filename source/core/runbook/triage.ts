@@ -1,32 +1,32 @@
-import {isIgnoredWhole} from '../drift/ignore/ignore-fold.ts';
-import {revisionByNumber} from '../ledger/believed.ts';
-import {firstDifference} from '../ledger/compare.ts';
-import {guardElsewhere, guardOwners} from './guards.ts';
-import {joinLog} from './log-join.ts';
-import {circumstances, companions, leading, severities, symptoms} from './precedence.ts';
+import {isResourceIgnored} from '../drift/ignore/ignore-fold.ts';
+import {getRevisionByNumber} from '../ledger/believed.ts';
+import {chainComparisons} from '../ledger/compare.ts';
+import {guardMisplacedRecords, guardExternalOwners} from './guards.ts';
+import {mergeLogErrors} from './log-join.ts';
+import {contextOnlyRuleIds, supportingRuleIds, topPriorityRuleIds, severitiesDescending, ruleSuppressions} from './precedence.ts';
 import {recommendTarget} from './recommend.ts';
-import {rows} from './rows.ts';
-import {guardTaken} from './taken.ts';
+import {runbookRules} from './rows.ts';
+import {guardForeignOwnedResources} from './taken.ts';
 import type {Facts, Finding, Triage} from './types.ts';
-import {unknownOf} from './unknown.ts';
-import {shapeUpgrades} from './upgrade-policy.ts';
+import {listUncheckedItems} from './unknown.ts';
+import {applyUpgradePolicy} from './upgrade-policy.ts';
 
 /** Whether the finding's primary evidence comes from a release record. */
-const isRecorded = ({evidence}: Finding): boolean => (evidence[0]?.revision ?? null) !== null;
+const isBackedByRecord = ({evidence}: Finding): boolean => (evidence[0]?.revision ?? null) !== null;
 
-const isSymptom = (finding: Finding, all: readonly Finding[]): boolean => symptoms.some(({of, from, recorded, rows: hidden}) =>
-	hidden.includes(finding.row) && all.some(other => other.row === of && severities.indexOf(other.severity) <= severities.indexOf(from) && (recorded !== true || isRecorded(other))));
+const isSymptom = (finding: Finding, all: readonly Finding[]): boolean => ruleSuppressions.some(({of, from, recorded, rows: hidden}) =>
+	hidden.includes(finding.row) && all.some(other => other.row === of && severitiesDescending.indexOf(other.severity) <= severitiesDescending.indexOf(from) && (recorded !== true || isBackedByRecord(other))));
 
 /**
  * Lower ranks sort first: findings that require waiting or block every Helm action, then the rest by severity, then
  * findings that only add context. Ties keep the rule order.
  */
-const weightOf = ({row, severity}: Finding, facts: Facts): number => {
-	const stops = row === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
-	return stops || leading.includes(row) ? -1 : (companions.includes(row) ? severities.length : severities.indexOf(severity));
+const rankFinding = ({row: rule, severity}: Finding, facts: Facts): number => {
+	const blocksHelm = rule === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
+	return blocksHelm || topPriorityRuleIds.includes(rule) ? -1 : (supportingRuleIds.includes(rule) ? severitiesDescending.length : severitiesDescending.indexOf(severity));
 };
 
-const liveCounts = ({drift}: Facts): Triage['live'] => {
+const countLiveResources = ({drift}: Facts): Triage['live'] => {
 	if (!drift.known) {
 		return null;
 	}
@@ -36,7 +36,7 @@ const liveCounts = ({drift}: Facts): Triage['live'] => {
 	return {
 		objects: newest?.objects ?? 0,
 		ready: newest?.ready ?? 0,
-		differs: objects.filter(object => object.state !== 'equal' && !isIgnoredWhole(object)).length,
+		differs: objects.filter(object => object.state !== 'equal' && !isResourceIgnored(object)).length,
 		folded: summary.folded,
 		added: summary.extras,
 	};
@@ -50,19 +50,19 @@ const liveCounts = ({drift}: Facts): Triage['live'] => {
  */
 export function triage(facts: Facts): Triage {
 	const found: Finding[] = [];
-	for (const row of rows) {
-		const finding = row.judge(facts);
+	for (const rule of runbookRules) {
+		const finding = rule.evaluate(facts);
 		if (finding !== null) {
 			found.push(finding);
 		}
 	}
 
-	const causes = joinLog(facts, found.filter(finding => !isSymptom(finding, found)));
-	const isAlone = causes.every(({row, severity}) => companions.includes(row) || (severity === 'info' && circumstances.includes(row)));
-	const findings = (isAlone ? causes.filter(({row}) => !companions.includes(row)) : causes)
-		.map((finding, index) => ({finding, index, weight: weightOf(finding, facts)}))
-		.toSorted((a, b) => firstDifference(a.weight - b.weight, a.index - b.index))
-		.map(({finding}) => guardOwners(guardTaken(shapeUpgrades(guardElsewhere(finding, facts), facts), facts), facts));
+	const causes = mergeLogErrors(facts, found.filter(finding => !isSymptom(finding, found)));
+	const hasOnlyContext = causes.every(({row: rule, severity}) => supportingRuleIds.includes(rule) || (severity === 'info' && contextOnlyRuleIds.includes(rule)));
+	const findings = (hasOnlyContext ? causes.filter(({row: rule}) => !supportingRuleIds.includes(rule)) : causes)
+		.map((finding, index) => ({finding, index, weight: rankFinding(finding, facts)}))
+		.toSorted((a, b) => chainComparisons(a.weight - b.weight, a.index - b.index))
+		.map(({finding}) => guardExternalOwners(guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts), facts));
 	const [first] = findings;
 	return {
 		release: facts.history.release,
@@ -71,8 +71,8 @@ export function triage(facts: Facts): Triage {
 		findings,
 		recommended: first === undefined || first.recommended === null ? null : first.options.find(({id}) => id === first.recommended) ?? null,
 		target: recommendTarget(facts),
-		match: facts.drift.known ? facts.drift.value.scores.map(score => ({...score, status: revisionByNumber(facts.history, score.revision)?.status ?? null})) : [],
-		live: liveCounts(facts),
-		unknown: unknownOf(facts),
+		match: facts.drift.known ? facts.drift.value.scores.map(score => ({...score, status: getRevisionByNumber(facts.history, score.revision)?.status ?? null})) : [],
+		live: countLiveResources(facts),
+		unknown: listUncheckedItems(facts),
 	};
 }

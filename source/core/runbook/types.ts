@@ -4,17 +4,17 @@ import type {Confidence} from '../explain/confidence.ts';
 import type {RuleId} from '../explain/rule-id.ts';
 import type {ExplainFinding} from '../explain/types.ts';
 import type {Health} from '../health/types.ts';
-import type {HelmFound} from '../helm/found.ts';
+import type {HelmBinary} from '../helm/found.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../ledger/types.ts';
-import type {OwnRun} from '../lock/own-run.ts';
-import type {Runners, Samples} from '../lock/types.ts';
+import type {UnfinishedHelmRun} from '../lock/own-run.ts';
+import type {RunnerSearchResult, SampleComparison} from '../lock/types.ts';
 import type {StoredApis} from '../manifest/stored-apis.ts';
-import type {Driver} from '../object/stored-object.ts';
-import type {MarkedObject, OwnedObject, Owner} from '../ownership/types.ts';
+import type {StorageDriver} from '../object/stored-object.ts';
+import type {ReleaseAnnotatedResource, OwnedObject, ExternalOwner} from '../ownership/types.ts';
 import type {Policy, PolicyOperation} from '../policy/policy.ts';
-import type {Known} from '../problem/known.ts';
-import type {Right} from '../rights/types.ts';
-import type {Surroundings} from '../surroundings/types.ts';
+import type {MaybeKnown} from '../problem/known.ts';
+import type {Permission} from '../rights/types.ts';
+import type {ClusterContext} from '../surroundings/types.ts';
 
 export type Severity = 'critical' | 'warning' | 'info';
 export type Risk = 'low' | 'medium' | 'high';
@@ -72,7 +72,7 @@ export type LiveHealth = {
 export type LogFacts = {readonly name: string; readonly faults: readonly ExplainFinding[]};
 
 /** A release of the same name in another namespace or storage driver. */
-export type SameName = {readonly namespace: string | null; readonly driver: Driver; readonly revision: number | null; readonly status: string | null};
+export type SameNameRelease = {readonly namespace: string | null; readonly driver: StorageDriver; readonly revision: number | null; readonly status: string | null};
 
 /**
  * The immutable input to every rule. Data beyond the release history is wrapped in `Known`, so that "not read" is never
@@ -88,35 +88,35 @@ export type Facts = {
 	readonly nowIsFloor: boolean;
 	readonly clientDead: string | null;
 	readonly staleAfter: number;
-	readonly owners: readonly Owner[];
-	readonly helm: Known<HelmFound>;
-	readonly drift: Known<LiveDrift>;
-	readonly health: Known<LiveHealth>;
+	readonly owners: readonly ExternalOwner[];
+	readonly helm: MaybeKnown<HelmBinary>;
+	readonly drift: MaybeKnown<LiveDrift>;
+	readonly health: MaybeKnown<LiveHealth>;
 	/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
-	readonly ownership: Known<readonly OwnedObject[]>;
+	readonly ownership: MaybeKnown<readonly OwnedObject[]>;
 	/** The APIs in stored manifests that the cluster no longer serves. */
-	readonly apis: Known<StoredApis>;
+	readonly apis: MaybeKnown<StoredApis>;
 	/** Which of the permissions needed for triage and rollback the user has. */
-	readonly rights: Known<readonly Right[]>;
-	readonly surroundings: Known<Surroundings>;
+	readonly permissions: MaybeKnown<readonly Permission[]>;
+	readonly clusterContext: MaybeKnown<ClusterContext>;
 	/** Live resources with the release's ownership metadata. Collected only if it has no records. */
-	readonly remains: Known<readonly MarkedObject[]>;
+	readonly leftovers: MaybeKnown<readonly ReleaseAnnotatedResource[]>;
 	/** Changes between two samples of a locked release. Collected only if the user asked to watch. */
-	readonly samples: Known<Samples>;
+	readonly samples: MaybeKnown<SampleComparison>;
 	/** Pods that may be running, or may have run, the Helm client. Collected only for a locked release. */
-	readonly runners: Known<Runners>;
+	readonly runners: MaybeKnown<RunnerSearchResult>;
 	/** The helm-triage run that may have created the lock, according to the local journal. */
-	readonly ownRun: Known<OwnRun | null>;
+	readonly localRun: MaybeKnown<UnfinishedHelmRun | null>;
 	/** A log supplied by the user. It may be outdated or from another cluster. */
-	readonly log: Known<LogFacts>;
+	readonly log: MaybeKnown<LogFacts>;
 	/** Other releases of the same name. Collected only if a log or missing records suggest a wrong location. */
-	readonly elsewhere: Known<readonly SameName[]>;
+	readonly elsewhere: MaybeKnown<readonly SameNameRelease[]>;
 	/** The configured Helm policy for each operation on this release. */
 	readonly policies: Readonly<Record<PolicyOperation, Policy>>;
 	/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */
 	readonly target: {readonly context: string | null; readonly namespace: string; readonly flags: readonly string[]} | null;
 	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
-	readonly ownFlags: readonly string[];
+	readonly connectionFlags: readonly string[];
 };
 
 /**
@@ -138,7 +138,7 @@ export type Finding = {
 };
 
 /** A rule's page in the runbook. */
-type RowWords = {
+type RulePage = {
 	readonly meaning: string;
 	readonly impact: string;
 	readonly evidence: string;
@@ -148,12 +148,12 @@ type RowWords = {
 };
 
 /** A runbook rule: its ID, its page and a pure function that evaluates it. */
-export type Row = {
+export type Rule = {
 	readonly id: RuleId;
 	readonly title: string;
 	readonly severity: Severity;
-	readonly words: RowWords;
-	readonly judge: (facts: Facts) => Finding | null;
+	readonly page: RulePage;
+	readonly evaluate: (facts: Facts) => Finding | null;
 };
 
 /** The recommended rollback target. `passedOver` explains why each newer revision was skipped. */

@@ -1,13 +1,13 @@
-import type {Known} from '../problem/known.ts';
-import {missingRights} from '../rights/smallest-role.ts';
-import {unreadSurroundings} from './surroundings-evidence.ts';
-import {objectsInWords} from './taken.ts';
+import type {MaybeKnown} from '../problem/known.ts';
+import {filterDeniedPermissions} from '../rights/smallest-role.ts';
+import {listFailedClusterChecks} from './surroundings-evidence.ts';
+import {formatResourceList} from './taken.ts';
 import type {Facts, Triage} from './types.ts';
-import {unseenIn} from './unseen-objects.ts';
+import {findUnsavedResources} from './unseen-objects.ts';
 
-type Unknown = Triage['unknown'][number];
+type UncheckedItem = Triage['unknown'][number];
 
-const part = (fact: Known<unknown>, what: string): readonly Unknown[] => {
+const reportIfUnknown = (fact: MaybeKnown<unknown>, what: string): readonly UncheckedItem[] => {
 	if (fact.known) {
 		return [];
 	}
@@ -18,14 +18,14 @@ const part = (fact: Known<unknown>, what: string): readonly Unknown[] => {
 };
 
 /** Lists the failed or skipped searches for the Helm client's pod. Applies only to a locked release. */
-const runnersUnread = ({lock, runners}: Pick<Facts, 'lock' | 'runners'>): readonly Unknown[] => lock === null ? [] : (runners.known ? runners.value.unread : part(runners, 'pods that may be running the Helm client'));
+const listUncheckedRunners = ({lock, runners}: Pick<Facts, 'lock' | 'runners'>): readonly UncheckedItem[] => lock === null ? [] : (runners.known ? runners.value.readErrors : reportIfUnknown(runners, 'pods that may be running the Helm client'));
 
 /** Reports a fact only if reading it failed. Skipped reads are already covered by the entry for live resources. */
-const lookedFor = (fact: Known<unknown>, what: string): readonly Unknown[] => !fact.known && fact.why === 'not-asked' ? [] : part(fact, what);
+const reportIfReadFailed = (fact: MaybeKnown<unknown>, what: string): readonly UncheckedItem[] => !fact.known && fact.why === 'not-asked' ? [] : reportIfUnknown(fact, what);
 
 /** Lists the checks prevented by missing permissions, plus one entry for the permissions that a rollback would lack. */
-const missingRightsOf = ({rights}: Pick<Facts, 'rights'>): readonly Unknown[] => {
-	const missing = rights.known ? missingRights(rights.value) : [];
+const listPermissionGaps = ({permissions}: Pick<Facts, 'permissions'>): readonly UncheckedItem[] => {
+	const missing = permissions.known ? filterDeniedPermissions(permissions.value) : [];
 	const writes = missing.filter(({needed}) => needed === 'rollback').map(({verb, resource}) => `${verb} ${resource}`);
 	return [
 		...missing.filter(({needed}) => needed === 'triage').map(({verb, resource, without}) => ({what: `${without}: you cannot ${verb} ${resource}`, verb: `${verb} ${resource}`})),
@@ -34,9 +34,9 @@ const missingRightsOf = ({rights}: Pick<Facts, 'rights'>): readonly Unknown[] =>
 };
 
 /** Reports the resources that offline input does not cover, because the diagnosis does not apply to them. */
-const unsaved = ({drift}: Pick<Facts, 'drift'>): readonly Unknown[] => {
-	const unseen = drift.known ? unseenIn(drift.value.report) : [];
-	return unseen.length === 0 ? [] : [{what: `the live state of ${objectsInWords(unseen)}: the input has no resources of ${unseen.length === 1 ? 'that kind' : 'those kinds'}`, verb: null}];
+const reportUnsavedResources = ({drift}: Pick<Facts, 'drift'>): readonly UncheckedItem[] => {
+	const unsavedResources = drift.known ? findUnsavedResources(drift.value.report) : [];
+	return unsavedResources.length === 0 ? [] : [{what: `the live state of ${formatResourceList(unsavedResources)}: the input has no resources of ${unsavedResources.length === 1 ? 'that kind' : 'those kinds'}`, verb: null}];
 };
 
 /** Whether saved files lack revisions that existed: older ones, or the one that superseded the newest. */
@@ -47,26 +47,26 @@ export const isPartialHistory = (facts: Facts): boolean => {
 };
 
 /** Lists everything that was not checked, so that the user does not mistake missing data for health. */
-export const unknownOf = (facts: Facts): readonly Unknown[] => {
+export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 	const {
-		history, drift, health, rights, helm, target,
+		history, drift, health, permissions, helm, target,
 	} = facts;
 	return [
 		...(history.revisions.some(({record}) => (record.decoded?.helm2 ?? null) !== null) ? [{what: 'the contents of Helm 2 records: they are not decoded, and Helm 3 and 4 ignore them', verb: null}] : []),
 		...(history.complete ? [] : [{what: 'bodies of some records: only their labels were read', verb: 'get secrets'}]),
 		...(isPartialHistory(facts) ? [{what: 'other revisions: they are not in the input', verb: null}] : []),
 		...(history.revisions.some(({record}) => record.object.hasInferredLabels === true) ? [{what: 'labels: the input has the release without its Secret', verb: null}] : []),
-		...part(drift, 'drift from the stored manifest'),
+		...reportIfUnknown(drift, 'drift from the stored manifest'),
 		...(drift.known ? drift.value.report.unknown : []),
-		...unsaved(facts),
-		...part(health, 'resource readiness and hook Jobs'),
-		...runnersUnread(facts),
-		...part(rights, 'your permissions'),
-		...missingRightsOf(facts),
-		...lookedFor(facts.ownership, 'ownership of live resources'),
-		...lookedFor(facts.apis, 'removed APIs in stored manifests'),
-		...lookedFor(facts.remains, 'leftover resources of the release'),
-		...unreadSurroundings(facts),
-		...(helm.known || target === null ? [] : part(helm, 'the installed Helm version')),
+		...reportUnsavedResources(facts),
+		...reportIfUnknown(health, 'resource readiness and hook Jobs'),
+		...listUncheckedRunners(facts),
+		...reportIfUnknown(permissions, 'your permissions'),
+		...listPermissionGaps(facts),
+		...reportIfReadFailed(facts.ownership, 'ownership of live resources'),
+		...reportIfReadFailed(facts.apis, 'removed APIs in stored manifests'),
+		...reportIfReadFailed(facts.leftovers, 'leftover resources of the release'),
+		...listFailedClusterChecks(facts),
+		...(helm.known || target === null ? [] : reportIfUnknown(helm, 'the installed Helm version')),
 	];
 };

@@ -1,12 +1,12 @@
-import {upgradeShape} from '../command/upgrade-flags.ts';
+import {buildUpgradePolicyFlags} from '../command/upgrade-flags.ts';
 import type {Facts, Finding} from './types.ts';
 
 /**
  * Adds the flags of the team's policy to each upgrade option. Flags that the option already mentions take precedence.
  */
-export const shapeUpgrades = (finding: Finding, {policies, helm}: Pick<Facts, 'policies' | 'helm'>): Finding => {
-	const shape = upgradeShape(policies.upgrade, helm.known ? helm.value : null);
-	if (shape === null) {
+export const applyUpgradePolicy = (finding: Finding, {policies, helm}: Pick<Facts, 'policies' | 'helm'>): Finding => {
+	const policy = buildUpgradePolicyFlags(policies.upgrade, helm.known ? helm.value : null);
+	if (policy === null) {
 		return finding;
 	}
 
@@ -14,9 +14,9 @@ export const shapeUpgrades = (finding: Finding, {policies, helm}: Pick<Facts, 'p
 		...finding,
 		options: finding.options.map(option => {
 			const needs = option.needs ?? '';
-			const flags = shape.flags.filter(flag => !needs.includes(flag.split('=', 1)[0]!));
-			const said = [...flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${shape.sources.join('; ')})`], ...shape.notes];
-			return option.id === 'upgrade' && said.length > 0 ? {...option, needs: [...needs === '' ? [] : [needs], ...said].join('; ')} : option;
+			const flags = policy.flags.filter(flag => !needs.includes(flag.split('=', 1)[0]!));
+			const notes = [...flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`], ...policy.notes];
+			return option.id === 'upgrade' && notes.length > 0 ? {...option, needs: [...needs === '' ? [] : [needs], ...notes].join('; ')} : option;
 		}),
 	};
 };

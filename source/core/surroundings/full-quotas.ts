@@ -1,21 +1,21 @@
-import {statusOf} from '../health/read.ts';
-import {isApiObject, objectAt, textAt, textsAt} from '../object/api-value.ts';
-import {quantityOf} from '../quantity/quantity.ts';
+import {getResourceStatus} from '../health/read.ts';
+import {isApiObject, getObjectField, getStringField, getStringMapField} from '../object/api-value.ts';
+import {parseQuantity} from '../quantity/quantity.ts';
 import type {JsonValue} from '../record/types.ts';
-import type {FullQuota} from './types.ts';
+import type {ExhaustedQuota} from './types.ts';
 
 /**
  * Finds ResourceQuota limits where `used` has reached `hard`, or exceeds it because the quota was lowered. Quotas
  * without a status have not been calculated yet.
  */
-export const fullQuotas = (quotas: readonly JsonValue[]): readonly FullQuota[] => quotas.filter(quota => isApiObject(quota)).flatMap(quota => {
-	const [hard, used] = [textsAt(statusOf(quota), 'hard'), textsAt(statusOf(quota), 'used')];
-	return Object.entries(hard).flatMap(([resource, most]) => {
-		const [limit, now] = [quantityOf(most), quantityOf(used[resource] ?? null)];
-		return limit === null || now === null || now < limit
+export const findExhaustedQuotas = (quotas: readonly JsonValue[]): readonly ExhaustedQuota[] => quotas.filter(quota => isApiObject(quota)).flatMap(quota => {
+	const [hard, used] = [getStringMapField(getResourceStatus(quota), 'hard'), getStringMapField(getResourceStatus(quota), 'used')];
+	return Object.entries(hard).flatMap(([resource, hardLimit]) => {
+		const [limit, usage] = [parseQuantity(hardLimit), parseQuantity(used[resource] ?? null)];
+		return limit === null || usage === null || usage < limit
 			? []
 			: [{
-				quota: textAt(objectAt(quota, 'metadata'), 'name') ?? '', resource, used: used[resource]!, hard: most,
+				quota: getStringField(getObjectField(quota, 'metadata'), 'name') ?? '', resource, used: used[resource]!, hard: hardLimit,
 			}];
 	});
 });

@@ -1,18 +1,18 @@
-import type {Leaving} from '../ownership/types.ts';
-import type {Known} from '../problem/known.ts';
+import type {PendingDeletion} from '../ownership/types.ts';
+import type {MaybeKnown} from '../problem/known.ts';
 
 /** The release namespace, with its True conditions and the finalizers from both metadata and spec. */
 export type NamespaceState = {
 	readonly name: string;
 	readonly phase: string;
-	readonly leaving: Leaving | null;
+	readonly deletion: PendingDeletion | null;
 	readonly conditions: ReadonlyArray<{readonly type: string; readonly message: string}>;
 };
 
-export type FullQuota = {readonly quota: string; readonly resource: string; readonly used: string; readonly hard: string};
+export type ExhaustedQuota = {readonly quota: string; readonly resource: string; readonly used: string; readonly hard: string};
 
 /** An admission webhook that must approve the release's resources but has no ready backend. */
-export type SilentWebhook = {
+export type UnavailableWebhook = {
 	/** For example, `ValidatingWebhookConfiguration/guard`. */
 	readonly configuration: string;
 	readonly webhook: string;
@@ -25,9 +25,9 @@ export type SilentWebhook = {
 };
 
 /** Cluster state outside the release that can block it. Each part is read independently. */
-export type Surroundings = {
+export type ClusterContext = {
 	/** Null if the namespace does not exist. */
-	readonly namespace: Known<NamespaceState | null>;
-	readonly quotas: Known<readonly FullQuota[]>;
-	readonly webhooks: Known<readonly SilentWebhook[]>;
+	readonly namespace: MaybeKnown<NamespaceState | null>;
+	readonly quotas: MaybeKnown<readonly ExhaustedQuota[]>;
+	readonly webhooks: MaybeKnown<readonly UnavailableWebhook[]>;
 };

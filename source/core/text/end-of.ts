@@ -1,15 +1,15 @@
-const encoder = new TextEncoder();
-const decoder = new TextDecoder();
+const utf8Encoder = new TextEncoder();
+const utf8Decoder = new TextDecoder();
 
 /**
  * Returns the last lines that fit in `maxBytes`, counting line breaks. If the last line alone is too long, returns its
  * end.
  */
-export const endOf = (lines: readonly string[], bytes: number): readonly string[] => {
+export const takeLastLinesByBytes = (lines: readonly string[], maxBytes: number): readonly string[] => {
 	let size = 0;
-	const tooMuch = lines.findLastIndex(line => {
-		size += encoder.encode(line).length + 1;
-		return size > bytes + 1;
+	const overflowIndex = lines.findLastIndex(line => {
+		size += utf8Encoder.encode(line).length + 1;
+		return size > maxBytes + 1;
 	});
-	return bytes > 0 && tooMuch !== -1 && tooMuch === lines.length - 1 ? [decoder.decode(encoder.encode(lines.at(-1)).subarray(-bytes))] : lines.slice(tooMuch + 1);
+	return maxBytes > 0 && overflowIndex !== -1 && overflowIndex === lines.length - 1 ? [utf8Decoder.decode(utf8Encoder.encode(lines.at(-1)).subarray(-maxBytes))] : lines.slice(overflowIndex + 1);
 };

@@ -2,29 +2,29 @@
 export type Glob = {readonly text: string};
 
 /** Backtracks only to the last `*`, which bounds the running time by the product of the two lengths. */
-const fits = (pattern: string, name: string): boolean => {
-	let [at, from] = [0, 0];
-	let star: {readonly at: number; readonly from: number} | null = null;
-	while (from < name.length) {
-		if (pattern[at] === '*') {
-			star = {at, from};
-			at++;
-		} else if (at < pattern.length && (pattern[at] === '?' || pattern[at] === name[from])) {
-			at++;
-			from++;
-		} else if (star === null) {
+const matchesWildcardPattern = (pattern: string, name: string): boolean => {
+	let [patternIndex, nameIndex] = [0, 0];
+	let lastStar: {readonly at: number; readonly from: number} | null = null;
+	while (nameIndex < name.length) {
+		if (pattern[patternIndex] === '*') {
+			lastStar = {at: patternIndex, from: nameIndex};
+			patternIndex++;
+		} else if (patternIndex < pattern.length && (pattern[patternIndex] === '?' || pattern[patternIndex] === name[nameIndex])) {
+			patternIndex++;
+			nameIndex++;
+		} else if (lastStar === null) {
 			return false;
 		} else {
-			star = {at: star.at, from: star.from + 1};
-			at = star.at + 1;
-			from = star.from;
+			lastStar = {at: lastStar.at, from: lastStar.from + 1};
+			patternIndex = lastStar.at + 1;
+			nameIndex = lastStar.from;
 		}
 	}
 
-	return [...pattern.slice(at)].every(character => character === '*');
+	return [...pattern.slice(patternIndex)].every(character => character === '*');
 };
 
-export const glob = (text: string): Glob => ({text});
+export const createGlob = (text: string): Glob => ({text});
 
 /** Matches the whole name, case-sensitively. An absent pattern matches any name. */
-export const matchesGlob = (pattern: Glob | null, name: string): boolean => pattern === null || fits(pattern.text, name);
+export const matchesGlob = (pattern: Glob | null, name: string): boolean => pattern === null || matchesWildcardPattern(pattern.text, name);

@@ -1,34 +1,34 @@
-declare const brand: unique symbol;
+declare const safeTextBrand: unique symbol;
 
 /**
  * Text that is safe to output: redacted and free of control characters. Only the redactor creates it from data, and
  * output functions accept nothing else, so a missed redaction is a compile error.
  */
-export type Shown = string & {readonly [brand]: true};
+export type SafeText = string & {readonly [safeTextBrand]: true};
 
 /**
  * Marks a string literal as safe. Values of type `string` are rejected at compile time, since they may contain data.
  */
-export const words = <const T extends string>(text: string extends T ? never : T): Shown => text as string as Shown;
+export const safeLiteral = <const T extends string>(text: string extends T ? never : T): SafeText => text as string as SafeText;
 
-export const joinShown = (parts: readonly Shown[], separator: Shown = words('')): Shown => parts.join(separator) as Shown;
+export const joinSafeText = (parts: readonly SafeText[], separator: SafeText = safeLiteral('')): SafeText => parts.join(separator) as SafeText;
 
 /** Template tag that interpolates only `SafeText` and numbers, so unredacted data is a compile error. */
-export const shown = (literals: TemplateStringsArray, ...values: ReadonlyArray<Shown | number>): Shown => {
+export const safeText = (literals: TemplateStringsArray, ...values: ReadonlyArray<SafeText | number>): SafeText => {
 	let text = literals[0] ?? '';
 	for (const [index, value] of values.entries()) {
 		text += `${value}${literals[index + 1] ?? ''}`;
 	}
 
-	return text as Shown;
+	return text as SafeText;
 };
 
-export const shownNumber = (value: number): Shown => String(value) as Shown;
+export const formatSafeNumber = (value: number): SafeText => String(value) as SafeText;
 
-export const shownLines = (text: Shown): Shown[] => text.split('\n') as Shown[];
+export const splitSafeLines = (text: SafeText): SafeText[] => text.split('\n') as SafeText[];
 
 /** Offsets are in UTF-16 code units. A substring of redacted text is still redacted. */
-export const sliceShown = (text: Shown, from: number, to?: number): Shown => text.slice(from, to) as Shown;
+export const sliceSafeText = (text: SafeText, from: number, to?: number): SafeText => text.slice(from, to) as SafeText;
 
 /** Returns an empty string if `count` is zero or negative. */
-export const repeatShown = (text: Shown, count: number): Shown => text.repeat(Math.max(0, count)) as Shown;
+export const repeatSafeText = (text: SafeText, count: number): SafeText => text.repeat(Math.max(0, count)) as SafeText;

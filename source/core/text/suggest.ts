@@ -1,5 +1,5 @@
 /** Counts insertions, deletions, substitutions and swaps of adjacent characters. */
-const distance = (from: string, to: string): number => {
+const getEditDistance = (from: string, to: string): number => {
 	const rows: number[][] = Array.from({length: from.length + 1}, (_, row) => [row, ...Array.from({length: to.length}, () => 0)]);
 	rows[0] = Array.from({length: to.length + 1}, (_, column) => column);
 
@@ -20,7 +20,7 @@ const distance = (from: string, to: string): number => {
 };
 
 /** Checks whether `word` is `full` with letters omitted, such as `ls` for `list`. */
-const abbreviates = (word: string, full: string): boolean => {
+const isAbbreviation = (word: string, full: string): boolean => {
 	let position = 0;
 
 	for (const letter of full) {
@@ -36,14 +36,14 @@ const abbreviates = (word: string, full: string): boolean => {
  * Finds a "did you mean" suggestion, or returns null. A candidate qualifies if the input abbreviates it, ends with it
  * (`kube-context` for `context`) or differs in at most a third of its letters.
  */
-export const suggest = (word: string, known: readonly string[]): string | null => {
+export const suggestClosestMatch = (word: string, candidates: readonly string[]): string | null => {
 	if (word.length === 0 || word.length > 40) {
 		return null;
 	}
 
-	const near = known
-		.map(candidate => ({candidate, edits: abbreviates(word, candidate) || word.endsWith(`-${candidate}`) ? 0 : distance(word, candidate)}))
+	const closeMatches = candidates
+		.map(candidate => ({candidate, edits: isAbbreviation(word, candidate) || word.endsWith(`-${candidate}`) ? 0 : getEditDistance(word, candidate)}))
 		.filter(({candidate, edits}) => edits <= Math.max(1, Math.floor(Math.max(word.length, candidate.length) / 3)))
 		.toSorted((left, right) => left.edits - right.edits);
-	return near[0]?.candidate ?? null;
+	return closeMatches[0]?.candidate ?? null;
 };

@@ -1,8 +1,8 @@
-import {shown} from '../../core/text/shown.ts';
+import {safeText} from '../../core/text/shown.ts';
 import {blankLine, gap, line, piece, type LineSpec} from './piece.ts';
 
 /** Only `middle` scrolls. `focus` is the index of the line to keep visible and defaults to the first selected line. */
-type Pinned = {
+type PinnedLayout = {
 	readonly top: readonly LineSpec[];
 	readonly middle: readonly LineSpec[];
 	readonly bottom: readonly LineSpec[];
@@ -12,25 +12,25 @@ type Pinned = {
 };
 
 /** The number of lines kept visible below the focused line. */
-const context = 3;
+const scrollMarginRows = 3;
 
 /** Returns the index of the first visible line. It stays 0 until the focus nears the bottom of the viewport. */
-const windowTop = (focus: number, count: number, height: number): number => Math.max(0, Math.min(focus - Math.max(height - 1 - context, Math.floor(height / 2)), count - height));
+const getScrollOffset = (focus: number, count: number, height: number): number => Math.max(0, Math.min(focus - Math.max(height - 1 - scrollMarginRows, Math.floor(height / 2)), count - height));
 
-const more = (count: number): LineSpec => line(gap(3), piece(shown`⋮ ${count} more`, 'quiet'));
+const renderOverflowCount = (count: number): LineSpec => line(gap(3), piece(safeText`⋮ ${count} more`, 'quiet'));
 
 /** Returns the visible lines. Unless focused, the first and last are replaced by a count of the hidden lines. */
-const cutMiddle = (middle: readonly LineSpec[], focus: number, space: number): readonly LineSpec[] => {
-	const from = windowTop(focus, middle.length, space);
-	const visible = middle.slice(from, from + space);
-	const below = middle.length - from - space;
+const clipToViewport = (middle: readonly LineSpec[], focus: number, height: number): readonly LineSpec[] => {
+	const from = getScrollOffset(focus, middle.length, height);
+	const visible = middle.slice(from, from + height);
+	const hiddenBelow = middle.length - from - height;
 	return visible.map((spec, index) => {
-		const free = space > 2 && from + index !== focus;
-		if (index === 0 && from > 0 && free) {
-			return more(from + 1);
+		const isReplaceable = height > 2 && from + index !== focus;
+		if (index === 0 && from > 0 && isReplaceable) {
+			return renderOverflowCount(from + 1);
 		}
 
-		return index === space - 1 && below > 0 && free ? more(below + 1) : spec;
+		return index === height - 1 && hiddenBelow > 0 && isReplaceable ? renderOverflowCount(hiddenBelow + 1) : spec;
 	});
 };
 
@@ -38,12 +38,12 @@ const cutMiddle = (middle: readonly LineSpec[], focus: number, space: number): r
  * Pins the top and bottom sections so that the diagnosis and warnings are always visible. The middle section scrolls
  * around its focused line when it does not fit.
  */
-export const pinnedLines = ({
+export const renderPinnedLayout = ({
 	top, middle, bottom, focus = Math.max(middle.findIndex(({selected}) => selected === true), 0), spaced,
-}: Pinned, height: number): LineSpec[] => {
-	const room = Math.max(height - top.length - bottom.length, 0);
-	const between = middle.length <= room
-		? [...middle, ...spaced && middle.length < room && middle.length > 0 ? [blankLine] : []]
-		: cutMiddle(middle, focus, room);
-	return [...top, ...between, ...bottom].slice(0, height);
+}: PinnedLayout, height: number): LineSpec[] => {
+	const availableRows = Math.max(height - top.length - bottom.length, 0);
+	const visibleMiddle = middle.length <= availableRows
+		? [...middle, ...spaced && middle.length < availableRows && middle.length > 0 ? [blankLine] : []]
+		: clipToViewport(middle, focus, availableRows);
+	return [...top, ...visibleMiddle, ...bottom].slice(0, height);
 };

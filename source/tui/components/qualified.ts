@@ -1,15 +1,15 @@
-import {shown, words, type Shown} from '../../core/text/shown.ts';
-import {fit, headOf, widthOf} from '../../core/text/width.ts';
+import {safeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
+import {fitToWidth, takeLeadingColumns, getDisplayWidth} from '../../core/text/width.ts';
 
-const ellipsis = words('…');
+const namespaceEllipsis = safeLiteral('…');
 
 /** Fits `NAMESPACE/NAME` to the given width, truncating the namespace first. */
-export const fitQualified = (namespace: Shown | null, name: Shown, columns: number): Shown => {
-	const whole = namespace === null ? name : shown`${namespace}/${name}`;
-	if (namespace === null || widthOf(whole) <= columns) {
-		return fit(whole, columns);
+export const fitQualifiedName = (namespace: SafeText | null, name: SafeText, columns: number): SafeText => {
+	const fullName = namespace === null ? name : safeText`${namespace}/${name}`;
+	if (namespace === null || getDisplayWidth(fullName) <= columns) {
+		return fitToWidth(fullName, columns);
 	}
 
-	const room = columns - widthOf(name) - 2;
-	return fit(shown`${room < 3 ? words('') : headOf(namespace, room)}${ellipsis}/${name}`, columns);
+	const namespaceWidth = columns - getDisplayWidth(name) - 2;
+	return fitToWidth(safeText`${namespaceWidth < 3 ? safeLiteral('') : takeLeadingColumns(namespace, namespaceWidth)}${namespaceEllipsis}/${name}`, columns);
 };

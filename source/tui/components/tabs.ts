@@ -1,16 +1,16 @@
-import {words, type Shown} from '../../core/text/shown.ts';
-import {gap, piece, piecesWidth, type LineSpec, type Piece} from './piece.ts';
+import {safeLiteral, type SafeText} from '../../core/text/shown.ts';
+import {gap, piece, measurePieces, type LineSpec, type TextPiece} from './piece.ts';
 
-type TabsModel = ReadonlyArray<{readonly digit: Shown; readonly label: Shown; readonly current: boolean}>;
+type TabsModel = ReadonlyArray<{readonly digit: SafeText; readonly label: SafeText; readonly current: boolean}>;
 
-const tabPieces = ({digit, label, current}: TabsModel[number], wide: boolean): Piece[] => [
+const renderTab = ({digit, label, current}: TabsModel[number], withLabels: boolean): TextPiece[] => [
 	piece(digit, current ? 'accent' : 'quiet'),
-	...current || wide ? [piece(words(' ')), piece(label, current ? 'accent' : 'plain')] : [],
+	...current || withLabels ? [piece(safeLiteral(' ')), piece(label, current ? 'accent' : 'plain')] : [],
 ];
 
 /** On a narrow terminal, only the active tab keeps its label. */
-export const tabsLine = (tabs: TabsModel, columns: number): LineSpec => {
-	const compose = (wide: boolean): Piece[] => [gap(1), ...tabs.flatMap((tab, index) => [...index === 0 ? [] : [gap(2)], ...tabPieces(tab, wide)])];
-	const wide = compose(true);
-	return {pieces: piecesWidth(wide) <= columns ? wide : compose(false)};
+export const renderTabBar = (tabs: TabsModel, columns: number): LineSpec => {
+	const renderTabs = (withLabels: boolean): TextPiece[] => [gap(1), ...tabs.flatMap((tab, index) => [...index === 0 ? [] : [gap(2)], ...renderTab(tab, withLabels)])];
+	const withLabels = renderTabs(true);
+	return {pieces: measurePieces(withLabels) <= columns ? withLabels : renderTabs(false)};
 };

@@ -1,12 +1,12 @@
 import type {Action} from '../../actions/action.ts';
-import {actionKey, keyTable, type KeyGroup, type Verb} from './table.ts';
+import {defineActionKey, keyTable, type KeyGroup, type KeyCommand} from './table.ts';
 
 /**
  * A key binding of a screen or modal. A null `hint` hides it from the hint bar. If `unavailable` is set, pressing the
  * key displays that reason instead of running the command.
  */
 export type Binding = {
-	readonly verb: Verb;
+	readonly verb: KeyCommand;
 	readonly keys: readonly string[];
 	readonly label: string;
 	readonly hint: string | null;
@@ -15,7 +15,7 @@ export type Binding = {
 	readonly unavailable: string | null;
 };
 
-type Choices = {
+type BindingOptions = {
 	/** True uses the default hint from the key table; a string overrides it. */
 	readonly hint?: boolean | string;
 	readonly label?: string;
@@ -23,8 +23,8 @@ type Choices = {
 };
 
 /** Creates a binding for a key table entry or an action. */
-export const bind = (source: Verb | Action, {hint = false, label, unavailable = null}: Choices = {}): Binding => {
-	const [verb, key] = typeof source === 'string' ? [source, keyTable[source]] : [source.name as Verb, actionKey(source)];
+export const bind = (source: KeyCommand | Action, {hint = false, label, unavailable = null}: BindingOptions = {}): Binding => {
+	const [verb, key] = typeof source === 'string' ? [source, keyTable[source]] : [source.name as KeyCommand, defineActionKey(source)];
 	return {
 		verb,
 		keys: key.keys,
@@ -36,11 +36,11 @@ export const bind = (source: Verb | Action, {hint = false, label, unavailable = 
 	};
 };
 
-export const moving: readonly Binding[] = (['down', 'up', 'page-down', 'page-up', 'first', 'last'] as const).map(verb => bind(verb));
+export const navigationBindings: readonly Binding[] = (['down', 'up', 'page-down', 'page-up', 'first', 'last'] as const).map(verb => bind(verb));
 
-export const bindingFor = (bindings: readonly Binding[], name: string): Binding | null => bindings.find(({keys}) => keys.includes(name)) ?? null;
+export const findBinding = (bindings: readonly Binding[], name: string): Binding | null => bindings.find(({keys}) => keys.includes(name)) ?? null;
 
-const shownKeys: Readonly<Record<string, string>> = {
+const keyDisplayNames: Readonly<Record<string, string>> = {
 	enter: '⏎',
 	escape: 'esc',
 	up: '↑',
@@ -55,4 +55,4 @@ const shownKeys: Readonly<Record<string, string>> = {
 	'shift-tab': 'Shift-Tab',
 };
 
-export const keyLabel = (name: string): string => shownKeys[name] ?? name;
+export const formatKeyName = (name: string): string => keyDisplayNames[name] ?? name;

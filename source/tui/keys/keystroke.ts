@@ -24,7 +24,7 @@ export type KeyFlags = {
 	readonly meta: boolean;
 };
 
-const named: ReadonlyArray<readonly [keyof KeyFlags, string]> = [
+const keyNamesByFlag: ReadonlyArray<readonly [keyof KeyFlags, string]> = [
 	['upArrow', 'up'],
 	['downArrow', 'down'],
 	['leftArrow', 'left'],
@@ -40,9 +40,9 @@ const named: ReadonlyArray<readonly [keyof KeyFlags, string]> = [
 	['escape', 'escape'],
 ];
 
-const graphemes = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
+const graphemeSegmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
 
-const controlName = (code: number): string | null => {
+const getControlKeyName = (code: number): string | null => {
 	switch (code) {
 		case 0: {
 			return 'ctrl-space';
@@ -72,10 +72,10 @@ const controlName = (code: number): string | null => {
 	}
 };
 
-const fromGrapheme = (grapheme: string): Keystroke[] => {
+const graphemeToKeystrokes = (grapheme: string): Keystroke[] => {
 	const code = grapheme.codePointAt(0) ?? 0;
 	if (code < 32 || code === 127) {
-		const name = controlName(code);
+		const name = getControlKeyName(code);
 		return name === null ? [] : [{name, text: null}];
 	}
 
@@ -88,9 +88,9 @@ const fromGrapheme = (grapheme: string): Keystroke[] => {
  * input without flags, which would match no binding.
  */
 export const splitKeystrokes = (input: string, flags: KeyFlags): Keystroke[] => {
-	const flagged = named.find(([flag]) => flags[flag]);
-	if (flagged !== undefined) {
-		const [, name] = flagged;
+	const specialKey = keyNamesByFlag.find(([flag]) => flags[flag]);
+	if (specialKey !== undefined) {
+		const [, name] = specialKey;
 		const key: Keystroke = {name: name === 'tab' && flags.shift ? 'shift-tab' : name, text: null};
 		// Two quick Escape presses arrive as Alt+Escape.
 		return name === 'escape' && flags.meta ? [key, key] : [key];
@@ -100,7 +100,7 @@ export const splitKeystrokes = (input: string, flags: KeyFlags): Keystroke[] => 
 		return [{name: input === ' ' ? 'ctrl-space' : `ctrl-${input}`, text: null}];
 	}
 
-	const keys = [...graphemes.segment(input)].flatMap(({segment}) => fromGrapheme(segment));
+	const keys = [...graphemeSegmenter.segment(input)].flatMap(({segment}) => graphemeToKeystrokes(segment));
 	// Escape followed by a key sends the same bytes as Alt plus that key. No binding uses Alt, so treat it as two
 	// presses.
 	return flags.meta && keys.length > 0 ? [{name: 'escape', text: null}, ...keys] : keys;

@@ -6,7 +6,7 @@ export const keyGroups = ['look', 'act', 'move', 'everywhere'] as const;
 
 export type KeyGroup = typeof keyGroups[number];
 
-type Key = {
+type KeyDefinition = {
 	readonly keys: readonly string[];
 	/** The description in help and the command palette. It starts with a verb and has no final period. */
 	readonly label: string;
@@ -17,60 +17,60 @@ type Key = {
 	readonly danger: boolean;
 };
 
-const look = (keys: readonly string[], label: string, hint: string): Key => ({
+const defineViewKey = (keys: readonly string[], label: string, hint: string): KeyDefinition => ({
 	keys, label, hint, group: 'look', danger: false,
 });
-const move = (keys: readonly string[], label: string): Key => ({
+const defineNavigationKey = (keys: readonly string[], label: string): KeyDefinition => ({
 	keys, label, hint: label, group: 'move', danger: false,
 });
-const everywhere = (keys: readonly string[], label: string, hint: string): Key => ({
+const defineGlobalKey = (keys: readonly string[], label: string, hint: string): KeyDefinition => ({
 	keys, label, hint, group: 'everywhere', danger: false,
 });
 
 /** A key that only opens a listing stays available with `--read-only`. */
-export const actionKey = ({key: {key, label, hint, opens}}: Action): Key => ({keys: [key], label, hint, group: 'act', danger: opens.kind !== 'screen'});
+export const defineActionKey = ({key: {key, label, hint, opens}}: Action): KeyDefinition => ({keys: [key], label, hint, group: 'act', danger: opens.kind !== 'screen'});
 
-const actionKeys = Object.fromEntries(listActions().map(action => [action.name, actionKey(action)])) as Record<ActionName, Key>;
+const actionKeys = Object.fromEntries(listActions().map(action => [action.name, defineActionKey(action)])) as Record<ActionName, KeyDefinition>;
 
 /**
  * All keys of the terminal UI, by command. The hint bar, help, command palette and key documentation are generated from
  * this table, so a key means the same on every screen.
  */
 export const keyTable = {
-	down: move(['j', 'down'], 'down'),
-	up: move(['k', 'up'], 'up'),
-	'page-down': move(['ctrl-d', 'page-down'], 'page down'),
-	'page-up': move(['ctrl-u', 'page-up'], 'page up'),
-	first: move(['g', 'home'], 'go to top'),
-	last: move(['G', 'end'], 'go to bottom'),
-	left: move(['h', 'left'], 'scroll left'),
-	right: move(['l', 'right'], 'scroll right'),
-	'next-tab': move(['tab'], 'next tab'),
-	'previous-tab': move(['shift-tab'], 'previous tab'),
-	'tab-decision': move(['1'], 'triage'),
-	'tab-history': move(['2'], 'history'),
-	'tab-drift': move(['3'], 'drift'),
-	'tab-live': move(['4'], 'live'),
-	'tab-values': move(['5'], 'values'),
-	'tab-manifest': move(['6'], 'manifest'),
-	'tab-hooks': move(['7'], 'hooks'),
-	'tab-record': move(['8'], 'record'),
+	down: defineNavigationKey(['j', 'down'], 'down'),
+	up: defineNavigationKey(['k', 'up'], 'up'),
+	'page-down': defineNavigationKey(['ctrl-d', 'page-down'], 'page down'),
+	'page-up': defineNavigationKey(['ctrl-u', 'page-up'], 'page up'),
+	first: defineNavigationKey(['g', 'home'], 'go to top'),
+	last: defineNavigationKey(['G', 'end'], 'go to bottom'),
+	left: defineNavigationKey(['h', 'left'], 'scroll left'),
+	right: defineNavigationKey(['l', 'right'], 'scroll right'),
+	'next-tab': defineNavigationKey(['tab'], 'next tab'),
+	'previous-tab': defineNavigationKey(['shift-tab'], 'previous tab'),
+	'tab-decision': defineNavigationKey(['1'], 'triage'),
+	'tab-history': defineNavigationKey(['2'], 'history'),
+	'tab-drift': defineNavigationKey(['3'], 'drift'),
+	'tab-live': defineNavigationKey(['4'], 'live'),
+	'tab-values': defineNavigationKey(['5'], 'values'),
+	'tab-manifest': defineNavigationKey(['6'], 'manifest'),
+	'tab-hooks': defineNavigationKey(['7'], 'hooks'),
+	'tab-record': defineNavigationKey(['8'], 'record'),
 
-	open: look(['enter'], 'open the selected item', 'open'),
-	sort: look(['s'], 'sort by the next column', 'sort'),
-	evidence: look(['o'], 'open the release record with the evidence', 'evidence'),
-	runbook: look(['b'], 'open the runbook page', 'runbook'),
-	next: look([']'], 'next finding or difference, newer revision', 'next'),
-	previous: look(['['], 'previous finding or difference, older revision', 'previous'),
-	wrap: look(['w'], 'wrap long lines', 'wrap'),
-	fold: look(['z'], 'expand or collapse ignored differences in a resource', 'expand'),
-	all: look(['u'], 'show computed values, or expand all resources', 'computed'),
-	yaml: look(['E'], 'compare the stored and live YAML of a resource', 'yaml'),
-	mark: look(['space'], 'mark two revisions to compare them', 'mark'),
-	diff: look(['d'], 'compare with the previous revision', 'diff'),
-	server: look(['M'], 'compare using a server-side dry run', 'server diff'),
-	machine: look(['m'], 'show the state machine', 'states'),
-	copy: look(['y'], 'copy the command', 'copy command'),
+	open: defineViewKey(['enter'], 'open the selected item', 'open'),
+	sort: defineViewKey(['s'], 'sort by the next column', 'sort'),
+	evidence: defineViewKey(['o'], 'open the release record with the evidence', 'evidence'),
+	runbook: defineViewKey(['b'], 'open the runbook page', 'runbook'),
+	next: defineViewKey([']'], 'next finding or difference, newer revision', 'next'),
+	previous: defineViewKey(['['], 'previous finding or difference, older revision', 'previous'),
+	wrap: defineViewKey(['w'], 'wrap long lines', 'wrap'),
+	fold: defineViewKey(['z'], 'expand or collapse ignored differences in a resource', 'expand'),
+	all: defineViewKey(['u'], 'show computed values, or expand all resources', 'computed'),
+	yaml: defineViewKey(['E'], 'compare the stored and live YAML of a resource', 'yaml'),
+	mark: defineViewKey(['space'], 'mark two revisions to compare them', 'mark'),
+	diff: defineViewKey(['d'], 'compare with the previous revision', 'diff'),
+	server: defineViewKey(['M'], 'compare using a server-side dry run', 'server diff'),
+	machine: defineViewKey(['m'], 'show the state machine', 'states'),
+	copy: defineViewKey(['y'], 'copy the command', 'copy command'),
 
 	...actionKeys,
 	'keep-history': {
@@ -95,18 +95,18 @@ export const keyTable = {
 		keys: ['K'], label: 'confirm that the Helm client is dead', hint: 'client is dead', group: 'act', danger: false,
 	},
 
-	filter: everywhere(['/'], 'filter or search', 'filter'),
-	'next-match': everywhere(['n'], 'next match', 'next match'),
-	'previous-match': everywhere(['N'], 'previous match', 'previous match'),
-	palette: everywhere([':'], 'open the command palette', 'commands'),
-	help: everywhere(['?'], 'show the keys for this screen', 'help'),
-	back: everywhere(['escape'], 'back', 'back'),
-	reload: everywhere(['ctrl-r'], 'refresh', 'refresh'),
-	redraw: everywhere(['ctrl-l'], 'redraw the screen', 'redraw'),
-	suspend: everywhere(['ctrl-z'], 'suspend (resume with fg)', 'suspend'),
-	stop: everywhere(['ctrl-c'], 'cancel the running operation, or quit', 'stop'),
-	quit: everywhere(['q'], 'quit', 'quit'),
-} as const satisfies Record<string, Key>;
+	filter: defineGlobalKey(['/'], 'filter or search', 'filter'),
+	'next-match': defineGlobalKey(['n'], 'next match', 'next match'),
+	'previous-match': defineGlobalKey(['N'], 'previous match', 'previous match'),
+	palette: defineGlobalKey([':'], 'open the command palette', 'commands'),
+	help: defineGlobalKey(['?'], 'show the keys for this screen', 'help'),
+	back: defineGlobalKey(['escape'], 'back', 'back'),
+	reload: defineGlobalKey(['ctrl-r'], 'refresh', 'refresh'),
+	redraw: defineGlobalKey(['ctrl-l'], 'redraw the screen', 'redraw'),
+	suspend: defineGlobalKey(['ctrl-z'], 'suspend (resume with fg)', 'suspend'),
+	stop: defineGlobalKey(['ctrl-c'], 'cancel the running operation, or quit', 'stop'),
+	quit: defineGlobalKey(['q'], 'quit', 'quit'),
+} as const satisfies Record<string, KeyDefinition>;
 
 /** The id of the command that a key triggers. */
-export type Verb = keyof typeof keyTable;
+export type KeyCommand = keyof typeof keyTable;

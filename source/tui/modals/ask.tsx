@@ -1,98 +1,98 @@
 import type {ReactElement} from 'react';
-import {ruleLine} from '../components/header.ts';
-import {inputLine} from '../components/input-line.ts';
+import {renderHorizontalRule} from '../components/header.ts';
+import {renderInputLine} from '../components/input-line.ts';
 import {Lines} from '../components/lines.tsx';
-import {paragraph} from '../components/paragraph.ts';
+import {renderParagraph} from '../components/paragraph.ts';
 import {blankLine, gap, line, piece, type LineSpec} from '../components/piece.ts';
-import type {ShownModel, ViewProperties} from '../components/shown-model.ts';
+import type {SafeModel, ViewProperties} from '../components/shown-model.ts';
 import {bind} from '../keys/binding.ts';
-import {aroundCaret, edit, emptyLine, paste, type LineEdit} from '../state/line-edit.ts';
-import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
+import {splitAtCaret, applyEditKey, emptyTextInput, pasteIntoInput, type TextInput} from '../state/line-edit.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
 import type {Question} from '../state/question.ts';
 import {useGlyphs} from '../theme/context.ts';
 import type {Glyphs} from '../theme/glyphs.ts';
 
-type AskState = {
+type PromptState = {
 	readonly kind: 'ask';
 	readonly question: Question;
 	/** The answers to the previous steps. */
 	readonly given: readonly string[];
-	readonly line: LineEdit;
+	readonly line: TextInput;
 	/** The validation error for the last submitted answer, if any. */
-	readonly wrong: string | null;
+	readonly inputError: string | null;
 };
 
-type AskModel = {
+type PromptModel = {
 	readonly kind: 'ask';
 	readonly title: string;
 	readonly lines: readonly string[];
 	readonly prompt: string;
 	readonly before: string;
 	readonly after: string;
-	readonly wrong: string | null;
+	readonly inputError: string | null;
 	/** Progress such as `1 of 2`, or null if there is only one step. */
 	readonly step: string | null;
 };
 
-const selectAsk = (state: AskState): AskModel => {
+const selectPrompt = (state: PromptState): PromptModel => {
 	const {title, lines, steps} = state.question;
 	return {
 		kind: 'ask',
 		title,
 		lines,
 		prompt: steps[state.given.length]?.prompt ?? '',
-		...aroundCaret(state.line),
-		wrong: state.wrong,
+		...splitAtCaret(state.line),
+		inputError: state.inputError,
 		step: steps.length > 1 ? `${state.given.length + 1} of ${steps.length}` : null,
 	};
 };
 
-const answer = (state: AskState): ModalOutcome<AskState> => {
+const submitAnswer = (state: PromptState): ModalUpdate<PromptState> => {
 	const step = state.question.steps[state.given.length];
 	const text = state.line.text.trim();
 	if (step === undefined || text === '') {
-		return stay({...state, wrong: 'Type an answer, or press Escape to cancel.'});
+		return keepModalOpen({...state, inputError: 'Type an answer, or press Escape to cancel.'});
 	}
 
 	if (step.expected !== null && text !== step.expected) {
-		return stay({...state, wrong: `That does not match ${step.expected}. Nothing was changed.`});
+		return keepModalOpen({...state, inputError: `That does not match ${step.expected}. Nothing was changed.`});
 	}
 
 	const given = [...state.given, text];
 	return given.length === state.question.steps.length
-		? close(state, {kind: 'answer', question: state.question.id, texts: given})
-		: stay({
-			...state, given, line: emptyLine, wrong: null,
+		? closeModal(state, {kind: 'answer', question: state.question.id, texts: given})
+		: keepModalOpen({
+			...state, given, line: emptyTextInput, inputError: null,
 		});
 };
 
-const updateAsk = (state: AskState, event: ModalEvent): ModalOutcome<AskState> => {
+const updatePrompt = (state: PromptState, event: ModalEvent): ModalUpdate<PromptState> => {
 	switch (event.kind) {
 		case 'key': {
-			const edited = edit(state.line, event.key);
-			return stay(edited === null ? state : {...state, line: edited, wrong: null});
+			const edited = applyEditKey(state.line, event.key);
+			return keepModalOpen(edited === null ? state : {...state, line: edited, inputError: null});
 		}
 
 		case 'paste': {
-			return stay({...state, line: paste(state.line, event.text), wrong: null});
+			return keepModalOpen({...state, line: pasteIntoInput(state.line, event.text), inputError: null});
 		}
 
 		case 'verb': {
 			if (event.verb === 'open') {
-				return answer(state);
+				return submitAnswer(state);
 			}
 
-			return event.verb === 'back' ? close(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'}) : stay(state);
+			return event.verb === 'back' ? closeModal(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'}) : keepModalOpen(state);
 		}
 	}
 };
 
-export const askModal: Modal<AskState, AskModel, Pick<AskState, 'question'>> = {
+export const promptModal: Modal<PromptState, PromptModel, Pick<PromptState, 'question'>> = {
 	open: ({question}) => ({
-		kind: 'ask', question, given: [], line: emptyLine, wrong: null,
+		kind: 'ask', question, given: [], line: emptyTextInput, inputError: null,
 	}),
-	update: updateAsk,
-	select: selectAsk,
+	update: updatePrompt,
+	select: selectPrompt,
 	bindings: [
 		bind('open', {hint: 'submit', label: 'submit the answer'}),
 		bind('back', {hint: 'cancel', label: 'cancel'}),
@@ -106,15 +106,15 @@ export const askModal: Modal<AskState, AskModel, Pick<AskState, 'question'>> = {
 };
 
 /** The explanation is truncated if necessary, so that the input line is always visible. */
-const askLines = (model: ShownModel<AskModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const above = [ruleLine(columns, glyphs), ...paragraph(model.title, columns, {tone: 'strong'}), ...model.lines.flatMap(text => paragraph(text, columns))];
-	const below = [
-		inputLine({
+const renderPrompt = (model: SafeModel<PromptModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
+	const explanationLines = [renderHorizontalRule(columns, glyphs), ...renderParagraph(model.title, columns, {tone: 'strong'}), ...model.lines.flatMap(text => renderParagraph(text, columns))];
+	const inputLines = [
+		renderInputLine({
 			prompt: model.prompt, before: model.before, after: model.after, aside: model.step,
 		}, columns, glyphs),
-		model.wrong === null ? blankLine : line(gap(1), piece(model.wrong, 'attention')),
+		model.inputError === null ? blankLine : line(gap(1), piece(model.inputError, 'attention')),
 	];
-	return [...above.slice(0, Math.max(height - below.length, 1)), ...below];
+	return [...explanationLines.slice(0, Math.max(height - inputLines.length, 1)), ...inputLines];
 };
 
-export const AskView = ({model, columns, height}: ViewProperties<AskModel>): ReactElement => <Lines lines={askLines(model, columns, height, useGlyphs())} columns={columns} height={height}/>;
+export const PromptView = ({model, columns, height}: ViewProperties<PromptModel>): ReactElement => <Lines lines={renderPrompt(model, columns, height, useGlyphs())} columns={columns} height={height}/>;

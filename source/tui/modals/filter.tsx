@@ -1,51 +1,51 @@
 import type {ReactElement} from 'react';
-import {inputLine} from '../components/input-line.ts';
+import {renderInputLine} from '../components/input-line.ts';
 import {Lines} from '../components/lines.tsx';
 import type {ViewProperties} from '../components/shown-model.ts';
 import {bind} from '../keys/binding.ts';
-import {aroundCaret, edit, lineOf, paste, type LineEdit} from '../state/line-edit.ts';
-import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
+import {splitAtCaret, applyEditKey, createTextInput, pasteIntoInput, type TextInput} from '../state/line-edit.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
 import {useGlyphs} from '../theme/context.ts';
 
 /** The filter or search input. `before` is the query to restore on cancel. */
-type FilterState = {readonly kind: 'filter'; readonly prompt: string; readonly line: LineEdit; readonly before: string};
+type FilterState = {readonly kind: 'filter'; readonly prompt: string; readonly line: TextInput; readonly before: string};
 
 type FilterModel = {readonly kind: 'filter'; readonly prompt: string; readonly before: string; readonly after: string};
 
-const selectFilter = (state: FilterState): FilterModel => ({kind: 'filter', prompt: state.prompt, ...aroundCaret(state.line)});
+const selectFilter = (state: FilterState): FilterModel => ({kind: 'filter', prompt: state.prompt, ...splitAtCaret(state.line)});
 
-const typed = (state: FilterState, line: LineEdit | null): ModalOutcome<FilterState> => line === null
-	? stay(state)
-	: (line.text === state.line.text ? stay({...state, line}) : stay({...state, line}, {kind: 'filtered', text: line.text}));
+const applyFilterEdit = (state: FilterState, line: TextInput | null): ModalUpdate<FilterState> => line === null
+	? keepModalOpen(state)
+	: (line.text === state.line.text ? keepModalOpen({...state, line}) : keepModalOpen({...state, line}, {kind: 'filtered', text: line.text}));
 
 /** Applies each edit to the screen immediately. Enter keeps the query and Escape restores the previous one. */
-const updateFilter = (state: FilterState, event: ModalEvent): ModalOutcome<FilterState> => {
+const updateFilter = (state: FilterState, event: ModalEvent): ModalUpdate<FilterState> => {
 	if (event.kind === 'key') {
-		return typed(state, edit(state.line, event.key));
+		return applyFilterEdit(state, applyEditKey(state.line, event.key));
 	}
 
 	if (event.kind === 'paste') {
-		return typed(state, paste(state.line, event.text));
+		return applyFilterEdit(state, pasteIntoInput(state.line, event.text));
 	}
 
 	switch (event.verb) {
 		case 'open': {
-			return close(state);
+			return closeModal(state);
 		}
 
 		case 'back': {
-			return close(state, {kind: 'filtered', text: state.before});
+			return closeModal(state, {kind: 'filtered', text: state.before});
 		}
 
 		default: {
-			return stay(state, {kind: 'verb', verb: event.verb});
+			return keepModalOpen(state, {kind: 'verb', verb: event.verb});
 		}
 	}
 };
 
 export const filterModal: Modal<FilterState, FilterModel, {readonly text: string; readonly prompt: string}> = {
 	open: ({text, prompt}) => ({
-		kind: 'filter', prompt, line: lineOf(text), before: text,
+		kind: 'filter', prompt, line: createTextInput(text), before: text,
 	}),
 	update: updateFilter,
 	select: selectFilter,
@@ -60,5 +60,5 @@ export const filterModal: Modal<FilterState, FilterModel, {readonly text: string
 
 export const FilterView = ({model, columns}: ViewProperties<FilterModel>): ReactElement => {
 	const glyphs = useGlyphs();
-	return <Lines lines={[inputLine({...model, aside: null}, columns, glyphs)]} columns={columns} height={1}/>;
+	return <Lines lines={[renderInputLine({...model, aside: null}, columns, glyphs)]} columns={columns} height={1}/>;
 };

@@ -1,48 +1,48 @@
 import type {ReactElement} from 'react';
 import {Lines} from '../components/lines.tsx';
-import {drawingLines} from '../components/machine.ts';
+import {renderStateDiagram} from '../components/machine.ts';
 import type {ViewProperties} from '../components/shown-model.ts';
-import {bind, moving} from '../keys/binding.ts';
-import {drawMachine, pathLines, type MachineUse, type PathLine} from '../state/machine.ts';
-import {close, stay, type Modal, type ModalEvent, type ModalOutcome} from '../state/modal.ts';
-import type {Toned} from '../state/model.ts';
-import {moveTop} from '../state/scroll.ts';
+import {bind, navigationBindings} from '../keys/binding.ts';
+import {drawStateDiagram, formatTransitions, type ReleaseTransitions, type TransitionLine} from '../state/machine.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
+import type {TonedText} from '../state/model.ts';
+import {moveScrollTop} from '../state/scroll.ts';
 
 /** The state diagram as a modal, for terminals too narrow to fit it beside the history. */
-type MachineState = {readonly kind: 'machine'; readonly use: MachineUse; readonly top: number};
+type DiagramModalState = {readonly kind: 'machine'; readonly use: ReleaseTransitions; readonly top: number};
 
-type MachineModel = {
+type DiagramModalModel = {
 	readonly kind: 'machine';
-	readonly drawing: ReadonlyArray<readonly Toned[]>;
+	readonly drawing: ReadonlyArray<readonly TonedText[]>;
 	/** The status transitions of each revision, newest first. */
-	readonly paths: readonly PathLine[];
+	readonly paths: readonly TransitionLine[];
 };
 
 /** The rows used by the diagram and its two headings. */
-const linesAbove = 9;
+const diagramRows = 9;
 
-const selectMachine = ({use, top}: MachineState, height: number): MachineModel => {
-	const from = Math.min(top, Math.max(use.paths.length - (height - linesAbove), 0));
+const selectDiagramModal = ({use, top}: DiagramModalState, height: number): DiagramModalModel => {
+	const from = Math.min(top, Math.max(use.paths.length - (height - diagramRows), 0));
 	return {
 		kind: 'machine',
-		drawing: drawMachine(use),
-		paths: pathLines(use).slice(from, from + Math.max(height, 0)),
+		drawing: drawStateDiagram(use),
+		paths: formatTransitions(use).slice(from, from + Math.max(height, 0)),
 	};
 };
 
-const updateMachine = (state: MachineState, event: ModalEvent, height: number): ModalOutcome<MachineState> => {
+const updateDiagramModal = (state: DiagramModalState, event: ModalEvent, height: number): ModalUpdate<DiagramModalState> => {
 	if (event.kind !== 'verb') {
-		return stay(state);
+		return keepModalOpen(state);
 	}
 
-	return event.verb === 'back' ? close(state) : stay({...state, top: moveTop(state.top, event.verb, state.use.paths.length, Math.max(height - linesAbove, 1)) ?? state.top});
+	return event.verb === 'back' ? closeModal(state) : keepModalOpen({...state, top: moveScrollTop(state.top, event.verb, state.use.paths.length, Math.max(height - diagramRows, 1)) ?? state.top});
 };
 
-export const machineModal: Modal<MachineState, MachineModel, Pick<MachineState, 'use'>> = {
+export const stateDiagramModal: Modal<DiagramModalState, DiagramModalModel, Pick<DiagramModalState, 'use'>> = {
 	open: ({use}) => ({kind: 'machine', use, top: 0}),
-	update: updateMachine,
-	select: selectMachine,
-	bindings: [...moving, {...bind('back', {hint: true}), keys: ['escape', 'm']}],
+	update: updateDiagramModal,
+	select: selectDiagramModal,
+	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'm']}],
 };
 
-export const MachineView = ({model, columns, height}: ViewProperties<MachineModel>): ReactElement => <Lines lines={drawingLines(model)} columns={columns} height={height}/>;
+export const StateDiagramView = ({model, columns, height}: ViewProperties<DiagramModalModel>): ReactElement => <Lines lines={renderStateDiagram(model)} columns={columns} height={height}/>;

@@ -1,29 +1,29 @@
-import {percent} from '../../core/text/numbers.ts';
-import {span} from '../../core/text/times.ts';
-import {keyLabel, type Binding} from '../keys/binding.ts';
+import {formatPercent} from '../../core/text/numbers.ts';
+import {formatShortDuration} from '../../core/text/times.ts';
+import {formatKeyName, type Binding} from '../keys/binding.ts';
 import {getModal, type ModalModel} from '../modals/registry.ts';
 import {getScreen, type ScreenModel} from '../screens/registry.ts';
 import type {FlashTone} from '../state/intent.ts';
-import type {Loading} from '../state/loading.ts';
-import {toned, type Tone, type Toned} from '../state/model.ts';
+import type {LoadState} from '../state/loading.ts';
+import {withTone, type Tone, type TonedText} from '../state/model.ts';
 import type {TabLabel} from '../state/screen.ts';
-import {fitsScreen} from '../state/size.ts';
-import {bindingsInForce} from './bindings.ts';
-import {bodyRows, footRows, surroundingsOf, topModal, topScreen, type RootState} from './state.ts';
+import {isTerminalLargeEnough} from '../state/size.ts';
+import {getActiveBindings} from './bindings.ts';
+import {getBodyHeight, getFooterHeight, getScreenContext, getTopModal, getTopScreen, type RootState} from './state.ts';
 
-type HeaderSource = {
+type RawHeaderModel = {
 	readonly crumbs: readonly string[];
-	readonly title: Toned | null;
+	readonly title: TonedText | null;
 	readonly readOnly: string | null;
-	readonly helm: Toned;
-	readonly mark: Toned | null;
-	readonly fresh: Toned;
+	readonly helm: TonedText;
+	readonly mark: TonedText | null;
+	readonly fresh: TonedText;
 };
 
-const placeCrumbs = ({ground: {world, place}}: RootState): readonly string[] => {
-	switch (world) {
+const getContextBreadcrumbs = ({environment: {backend, location}}: RootState): readonly string[] => {
+	switch (backend) {
 		case 'demo': {
-			return [place.context ?? 'demo'];
+			return [location.context ?? 'demo'];
 		}
 
 		case 'folder': {
@@ -31,108 +31,108 @@ const placeCrumbs = ({ground: {world, place}}: RootState): readonly string[] => 
 		}
 
 		case 'cluster': {
-			return [place.context ?? place.server ?? 'in-cluster'];
+			return [location.context ?? location.server ?? 'in-cluster'];
 		}
 	}
 };
 
-const progressWords = ({progress}: Loading<unknown>): string => progress === null ? 'loading …' : (progress.total === null ? `${progress.what} ${progress.done}` : `loading ${percent(progress.done, progress.total)}`);
+const formatLoadProgress = ({progress}: LoadState<unknown>): string => progress === null ? 'loading …' : (progress.total === null ? `${progress.what} ${progress.done}` : `loading ${formatPercent(progress.done, progress.total)}`);
 
-const freshness = (reading: Loading<unknown>, now: number): Toned | null => {
-	if (reading.busy) {
-		return toned(progressWords(reading), 'progress');
+const formatLoadStatus = (loading: LoadState<unknown>, now: number): TonedText | null => {
+	if (loading.busy) {
+		return withTone(formatLoadProgress(loading), 'progress');
 	}
 
-	if (reading.at === null) {
-		return reading.problem === null ? null : toned('load failed', 'bad');
+	if (loading.at === null) {
+		return loading.problem === null ? null : withTone('load failed', 'bad');
 	}
 
-	const read = `read ${span((now - reading.at) / 1000, 'sentence')} ago`;
-	return reading.problem === null ? toned(read, 'quiet') : toned(`${read}, refresh failed`, 'attention');
+	const ageLabel = `read ${formatShortDuration((now - loading.at) / 1000, 'sentence')} ago`;
+	return loading.problem === null ? withTone(ageLabel, 'quiet') : withTone(`${ageLabel}, refresh failed`, 'attention');
 };
 
 /** The demo badge is highlighted so that it is not mistaken for a real cluster. */
-const markOf = ({ground}: RootState): Toned | null => {
-	const {mark} = ground.place;
-	return mark === null ? null : toned(mark, ground.world === 'demo' ? 'attention' : 'quiet');
+const selectBackendBadge = ({environment: ground}: RootState): TonedText | null => {
+	const {mark} = ground.location;
+	return mark === null ? null : withTone(mark, ground.backend === 'demo' ? 'attention' : 'quiet');
 };
 
 /** Data from local files does not go stale, so it shows loading progress but no age. */
-const freshOf = ({ground: {world}, now}: RootState, loading: Loading<unknown> | undefined): Toned => loading === undefined || (world === 'folder' && !loading.busy) ? toned('') : freshness(loading, now) ?? toned('');
+const selectLoadStatus = ({environment: {backend}, now}: RootState, loading: LoadState<unknown> | undefined): TonedText => loading === undefined || (backend === 'folder' && !loading.busy) ? withTone('') : formatLoadStatus(loading, now) ?? withTone('');
 
-const helmOf = ({helm: {found, problem}, ground}: RootState): Toned => {
-	if (ground.world === 'folder') {
-		return toned('', 'quiet');
+const selectHelmVersion = ({helm: {found, problem}, environment: ground}: RootState): TonedText => {
+	if (ground.backend === 'folder') {
+		return withTone('', 'quiet');
 	}
 
 	if (found !== null) {
 		const tone: Tone = found.supported ? 'quiet' : 'attention';
-		return toned(`helm ${found.version.replace(/^v/v, '')}${found.supported ? '' : ', unsupported'}`, tone);
+		return withTone(`helm ${found.version.replace(/^v/v, '')}${found.supported ? '' : ', unsupported'}`, tone);
 	}
 
-	return problem === null ? toned('helm …', 'quiet') : toned('no Helm', 'attention');
+	return problem === null ? withTone('helm …', 'quiet') : withTone('no Helm', 'attention');
 };
 
-const selectHeader = (state: RootState): HeaderSource => {
-	const {state: screen} = topScreen(state);
-	const {crumbs, title = null, loading} = getScreen(screen.kind).header(screen, state.ground);
+const selectHeader = (state: RootState): RawHeaderModel => {
+	const {state: screen} = getTopScreen(state);
+	const {crumbs, title = null, loading} = getScreen(screen.kind).header(screen, state.environment);
 	return {
-		crumbs: [...placeCrumbs(state), ...crumbs],
+		crumbs: [...getContextBreadcrumbs(state), ...crumbs],
 		title,
-		readOnly: state.ground.readOnly ? 'read-only' : null,
-		helm: helmOf(state),
-		mark: markOf(state),
-		fresh: freshOf(state, loading),
+		readOnly: state.environment.readOnly ? 'read-only' : null,
+		helm: selectHelmVersion(state),
+		mark: selectBackendBadge(state),
+		fresh: selectLoadStatus(state, loading),
 	};
 };
 
-type HintSource = {readonly key: string; readonly words: string};
+type RawHintModel = {readonly key: string; readonly label: string};
 
 /** The data for one frame, before redaction and truncation. */
-export type FrameSource =
+export type FrameModel =
 	| {readonly kind: 'small'; readonly text: string}
 	| {
 		readonly kind: 'frame';
-		readonly header: HeaderSource;
+		readonly header: RawHeaderModel;
 		readonly tabs: readonly TabLabel[] | null;
 		readonly body: ScreenModel | ModalModel;
 		readonly height: number;
 		readonly foot: ModalModel | null;
 		readonly footHeight: number;
 		readonly flash: {readonly tone: Tone; readonly text: string} | null;
-		readonly hints: readonly HintSource[];
-		readonly lastHints: readonly HintSource[];
+		readonly hints: readonly RawHintModel[];
+		readonly lastHints: readonly RawHintModel[];
 	};
 
 const flashTones: Readonly<Record<FlashTone, Tone>> = {said: 'plain', done: 'fine', wrong: 'bad'};
 
-const hintOf = ({keys, hint}: Binding): HintSource => ({key: keyLabel(keys[0] ?? ''), words: hint ?? ''});
+const toHintModel = ({keys, hint}: Binding): RawHintModel => ({key: formatKeyName(keys[0] ?? ''), label: hint ?? ''});
 
 /** These hints stay visible at any terminal width. */
-const lasting = new Set(['help', 'quit', 'back']);
+const pinnedHintCommands = new Set(['help', 'quit', 'back']);
 
-export const selectFrame = (state: RootState): FrameSource => {
-	if (!fitsScreen(state.size)) {
+export const selectFrame = (state: RootState): FrameModel => {
+	if (!isTerminalLargeEnough(state.size)) {
 		return {kind: 'small', text: `Terminal too small: ${state.size.columns}x${state.size.rows}. Resize it to at least 40x10.`};
 	}
 
-	const screen = topScreen(state).state;
-	const modal = topModal(state);
-	const height = bodyRows(state);
-	const footHeight = footRows(state);
+	const screen = getTopScreen(state).state;
+	const modal = getTopModal(state);
+	const height = getBodyHeight(state);
+	const footHeight = getFooterHeight(state);
 	const {tabs, select} = getScreen(screen.kind);
 	const modalModel = modal === null ? null : getModal(modal.kind).select(modal, height);
-	const hinted = bindingsInForce(state).filter(({hint, unavailable}) => hint !== null && unavailable === null);
+	const hintBindings = getActiveBindings(state).filter(({hint, unavailable}) => hint !== null && unavailable === null);
 	return {
 		kind: 'frame',
 		header: selectHeader(state),
 		tabs: tabs?.(screen) ?? null,
-		body: modalModel !== null && footHeight === 0 ? modalModel : select(screen, surroundingsOf(state)),
+		body: modalModel !== null && footHeight === 0 ? modalModel : select(screen, getScreenContext(state)),
 		height,
 		foot: footHeight === 0 ? null : modalModel,
 		footHeight,
 		flash: state.flash === null ? null : {tone: flashTones[state.flash.tone], text: state.flash.text},
-		hints: hinted.filter(({verb}) => !lasting.has(verb)).map(binding => hintOf(binding)),
-		lastHints: hinted.filter(({verb}) => lasting.has(verb)).map(binding => hintOf(binding)),
+		hints: hintBindings.filter(({verb}) => !pinnedHintCommands.has(verb)).map(binding => toHintModel(binding)),
+		lastHints: hintBindings.filter(({verb}) => pinnedHintCommands.has(verb)).map(binding => toHintModel(binding)),
 	};
 };

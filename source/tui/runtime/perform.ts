@@ -1,9 +1,9 @@
-import type {Command} from '../state/effect.ts';
-import type {Runner} from './runner.ts';
-import type {TerminalPort} from './terminal.ts';
+import type {RuntimeCommand} from '../state/effect.ts';
+import type {EffectRunner} from './runner.ts';
+import type {TerminalControls} from './terminal.ts';
 
 /** Executes the commands returned by the reducer, using the effect runner or the terminal. */
-export const createPerform = (runner: Runner, terminal: TerminalPort) => (command: Command): void => {
+export const createCommandHandler = (runner: EffectRunner, terminal: TerminalControls) => (command: RuntimeCommand): void => {
 	switch (command.kind) {
 		case 'run': {
 			runner.run(command.effect);

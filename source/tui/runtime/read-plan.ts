@@ -1,21 +1,21 @@
 import {planAction} from '../../actions/registry.ts';
-import {toldPlan, type ToldPlan} from '../../core/plan/tell-objects.ts';
+import {formatPlanDiffs, type FormattedPlan} from '../../core/plan/tell-objects.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import type {Steps} from '../../ports/step.ts';
-import {inside} from '../../use-cases/progress.ts';
-import type {Uses} from '../state/effect.ts';
+import type {AsyncTask} from '../../ports/step.ts';
+import {forwardProgress} from '../../use-cases/progress.ts';
+import type {EffectSignatures} from '../state/effect.ts';
 
 /**
  * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
  * paths.
  */
-export async function * readPlan(session: Session, {goal, release, acknowledge}: Omit<Uses['rehearse']['input'], 'clientDead'>, signal: AbortSignal): Steps<ToldPlan> {
-	const rehearsed = yield * inside(planAction(session, goal, {...release, acknowledge}, signal));
-	if (!rehearsed.ok) {
-		return rehearsed;
+export async function * loadFormattedPlan(session: Session, {actionRequest, release, acknowledge}: Omit<EffectSignatures['planAction']['input'], 'clientDead'>, signal: AbortSignal): AsyncTask<FormattedPlan> {
+	const result = yield * forwardProgress(planAction(session, actionRequest, {...release, acknowledge}, signal));
+	if (!result.ok) {
+		return result;
 	}
 
-	const told = toldPlan(rehearsed.value, session.redactor);
-	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(told);
+	const formattedPlan = formatPlanDiffs(result.value, session.redactor);
+	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(formattedPlan);
 }

@@ -1,11 +1,11 @@
 import {fail, type Result} from '../../core/problem/problem.ts';
-import type {Steps} from '../../ports/step.ts';
-import type {Effect, EffectEvent, EffectReport, Use, Uses} from '../state/effect.ts';
+import type {AsyncTask} from '../../ports/step.ts';
+import type {Effect, EffectEvent, EffectReport, EffectName, EffectSignatures} from '../state/effect.ts';
 
-export type UseTable = {readonly [U in Use]: (input: Uses[U]['input'], signal: AbortSignal) => Steps<Uses[U]['value']>};
+export type EffectHandlers = {readonly [U in EffectName]: (input: EffectSignatures[U]['input'], signal: AbortSignal) => AsyncTask<EffectSignatures[U]['value']>};
 
 /** Describes each running effect in error messages. */
-const doing: Readonly<Record<Use, string>> = {
+const effectDescriptions: Readonly<Record<EffectName, string>> = {
 	'find-helm': 'looking for Helm',
 	'list-releases': 'listing releases',
 	'check-releases': 'reading release records',
@@ -17,15 +17,15 @@ const doing: Readonly<Record<Use, string>> = {
 	'read-acts': 'reading the journal',
 	'list-repairs': 'checking for available repairs',
 	'list-backups': 'listing backups',
-	rehearse: 'planning an action',
-	'rehearse-group': 'planning a group action',
+	planAction: 'planning an action',
+	'plan-group': 'planning a group action',
 	'execute-group': 'running a group plan',
 	execute: 'running a plan',
 };
 
-type Running = {readonly effect: Effect; readonly controller: AbortController};
+type ActiveEffect = {readonly effect: Effect; readonly controller: AbortController};
 
-export type Runner = {
+export type EffectRunner = {
 	readonly run: (effect: Effect) => void;
 	/**
 	 * Aborts the effects that match `owner` and `key`; null matches any. Exclusive effects are aborted only if `writes`
@@ -37,9 +37,9 @@ export type Runner = {
 };
 
 /** Converts an unexpected exception to an error result, so that a bug in one effect does not crash the UI. */
-const bug = (use: Use, error: unknown): Result<never> => fail(
+const toInternalError = (use: EffectName, error: unknown): Result<never> => fail(
 	'bug',
-	`Internal error while ${doing[use]}: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
+	`Internal error while ${effectDescriptions[use]}: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
 	'Other features still work. Reproduce the error with --trace FILE and attach that file to a bug report.',
 );
 
@@ -47,25 +47,25 @@ const bug = (use: Use, error: unknown): Result<never> => fail(
  * Creates the runner that executes all effects. A `latest` effect aborts any earlier one with the same owner and key
  * and discards its events. An `exclusive` effect is rejected while another one is running.
  */
-export const createRunner = (table: UseTable, report: (owner: string, event: EffectEvent) => void): Runner => {
-	const running = new Set<Running>();
-	const settled = new Set<Promise<void>>();
+export const createEffectRunner = (handlers: EffectHandlers, report: (owner: string, event: EffectEvent) => void): EffectRunner => {
+	const running = new Set<ActiveEffect>();
+	const completions = new Set<Promise<void>>();
 
-	const tell = (effect: Effect, about: EffectReport<never>): void => {
-		report(effect.owner, {use: effect.use, key: effect.key, report: about});
+	const emit = (effect: Effect, effectReport: EffectReport<never>): void => {
+		report(effect.owner, {use: effect.use, key: effect.key, report: effectReport});
 	};
 
-	const drain = async (entry: Running): Promise<void> => {
+	const runToCompletion = async (entry: ActiveEffect): Promise<void> => {
 		const {effect, controller: {signal}} = entry;
-		const current = (): boolean => running.has(entry);
-		tell(effect, {kind: 'started'});
+		const isActive = (): boolean => running.has(entry);
+		emit(effect, {kind: 'started'});
 		try {
 			// TypeScript cannot correlate the handler with its input type when the effect name is a union.
-			const use = table[effect.use] as (input: unknown, signal: AbortSignal) => Steps<never>;
+			const use = handlers[effect.use] as (input: unknown, signal: AbortSignal) => AsyncTask<never>;
 			const steps = use(effect.input, signal);
 			for (;;) {
 				const step = await steps.next();
-				if (!current()) {
+				if (!isActive()) {
 					await steps.return(fail('interrupted', 'Stopped.'));
 					return;
 				}
@@ -73,15 +73,15 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 				if (step.done) {
 					// Remove the effect before reporting, so that the event handler can start the next one.
 					running.delete(entry);
-					tell(effect, signal.aborted && effect.mode === 'latest' ? {kind: 'stopped'} : {kind: 'ended', result: step.value});
+					emit(effect, signal.aborted && effect.mode === 'latest' ? {kind: 'stopped'} : {kind: 'ended', result: step.value});
 					return;
 				}
 
-				tell(effect, {kind: 'step', step: step.value});
+				emit(effect, {kind: 'step', step: step.value});
 			}
 		} catch (error) {
 			if (running.delete(entry)) {
-				tell(effect, signal.aborted ? {kind: 'stopped'} : {kind: 'ended', result: bug(effect.use, error)});
+				emit(effect, signal.aborted ? {kind: 'stopped'} : {kind: 'ended', result: toInternalError(effect.use, error)});
 			}
 		} finally {
 			running.delete(entry);
@@ -90,10 +90,10 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 
 	const run = (effect: Effect): void => {
 		if (effect.mode === 'exclusive') {
-			const busy = [...running].find(entry => entry.effect.mode === 'exclusive');
-			if (busy !== undefined) {
-				const {problem} = fail('declined', `Not started: already ${doing[busy.effect.use]}. Only one action can run at a time.`, 'Wait for it to finish.');
-				tell(effect, {kind: 'refused', problem});
+			const activeWrite = [...running].find(entry => entry.effect.mode === 'exclusive');
+			if (activeWrite !== undefined) {
+				const {problem} = fail('declined', `Not started: already ${effectDescriptions[activeWrite.effect.use]}. Only one action can run at a time.`, 'Wait for it to finish.');
+				emit(effect, {kind: 'refused', problem});
 				return;
 			}
 		}
@@ -107,12 +107,12 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 			entry.controller.abort();
 		}
 
-		const entry: Running = {effect, controller: new AbortController()};
+		const entry: ActiveEffect = {effect, controller: new AbortController()};
 		running.add(entry);
-		const ending = drain(entry);
-		settled.add(ending);
-		void ending.finally(() => {
-			settled.delete(ending);
+		const completion = runToCompletion(entry);
+		completions.add(completion);
+		void completion.finally(() => {
+			completions.delete(completion);
 		});
 	};
 
@@ -126,8 +126,8 @@ export const createRunner = (table: UseTable, report: (owner: string, event: Eff
 			}
 		},
 		async idle() {
-			while (settled.size > 0) {
-				await Promise.all(settled);
+			while (completions.size > 0) {
+				await Promise.all(completions);
 			}
 		},
 	};

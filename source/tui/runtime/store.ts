@@ -8,7 +8,7 @@ export type Store<S, M> = {
 	readonly dispatch: Dispatch<M>;
 };
 
-type Options<S, M, C> = {
+type StoreOptions<S, M, C> = {
 	readonly initial: S;
 	readonly update: (state: S, message: M) => {readonly state: S; readonly commands: readonly C[]};
 	readonly perform: (command: C, dispatch: Dispatch<M>) => void;
@@ -18,21 +18,21 @@ type Options<S, M, C> = {
  * Messages are processed in order; those dispatched during an update are queued. Commands run after the state has been
  * updated.
  */
-export const createStore = <S, M, C>({initial, update, perform}: Options<S, M, C>): Store<S, M> => {
+export const createStore = <S, M, C>({initial, update, perform}: StoreOptions<S, M, C>): Store<S, M> => {
 	let state = initial;
-	let working = false;
-	const waiting: M[] = [];
+	let isDispatching = false;
+	const queue: M[] = [];
 	const listeners = new Set<() => void>();
 
-	const take = (message: M): void => {
-		const {state: following, commands} = update(state, message);
-		const changed = following !== state;
-		state = following;
+	const processMessage = (message: M): void => {
+		const {state: next, commands} = update(state, message);
+		const hasChanged = next !== state;
+		state = next;
 		for (const command of commands) {
 			perform(command, dispatch);
 		}
 
-		if (changed) {
+		if (hasChanged) {
 			for (const listener of listeners) {
 				listener();
 			}
@@ -40,19 +40,19 @@ export const createStore = <S, M, C>({initial, update, perform}: Options<S, M, C
 	};
 
 	const dispatch = (message: M): void => {
-		waiting.push(message);
-		if (working) {
+		queue.push(message);
+		if (isDispatching) {
 			return;
 		}
 
-		working = true;
+		isDispatching = true;
 		try {
-			for (let following = waiting.shift(); following !== undefined; following = waiting.shift()) {
-				take(following);
+			for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+				processMessage(next);
 			}
 		} finally {
-			working = false;
-			waiting.length = 0;
+			isDispatching = false;
+			queue.length = 0;
 		}
 	};
 

@@ -1,5 +1,5 @@
 /** Terminal operations other than rendering. */
-export type TerminalPort = {
+export type TerminalControls = {
 	/** Copies text to the clipboard of the user's terminal. */
 	readonly copy: (text: string) => void;
 	/** Repaints the screen, for example after another process wrote to it. */
@@ -9,11 +9,11 @@ export type TerminalPort = {
 	readonly quit: () => void;
 };
 
-const escape = '\u{1B}';
-const bell = '\u{7}';
+const escapeCharacter = '\u{1B}';
+const bellCharacter = '\u{7}';
 
 /** GNU screen limits the length of a passthrough sequence. */
-const screenChunk = 700;
+const gnuScreenChunkBytes = 700;
 
 /**
  * Builds the OSC 52 sequence that copies text to the clipboard, which also works over SSH. Trailing newlines are
@@ -21,12 +21,12 @@ const screenChunk = 700;
  * tmux accepts the plain sequence with `set-clipboard on` and the wrapped one with `allow-passthrough`. It ignores
  * whichever is disabled, so both are sent. GNU screen supports only passthrough.
  */
-export const clipboardSequence = (text: string, environment: Readonly<Record<string, string | undefined>>): string => {
+export const buildClipboardSequence = (text: string, environment: Readonly<Record<string, string | undefined>>): string => {
 	const encoded = Buffer.from(text.trimEnd(), 'utf8').toString('base64');
-	const plain = `${escape}]52;c;${encoded}${bell}`;
+	const sequence = `${escapeCharacter}]52;c;${encoded}${bellCharacter}`;
 	if ((environment['TMUX'] ?? '') !== '') {
-		return `${plain}${escape}Ptmux;${plain.replaceAll(escape, () => escape + escape)}${escape}\\`;
+		return `${sequence}${escapeCharacter}Ptmux;${sequence.replaceAll(escapeCharacter, () => escapeCharacter + escapeCharacter)}${escapeCharacter}\\`;
 	}
 
-	return (environment['TERM'] ?? '').startsWith('screen') ? Array.from({length: Math.ceil(plain.length / screenChunk)}, (_, index) => `${escape}P${plain.slice(index * screenChunk, (index + 1) * screenChunk)}${escape}\\`).join('') : plain;
+	return (environment['TERM'] ?? '').startsWith('screen') ? Array.from({length: Math.ceil(sequence.length / gnuScreenChunkBytes)}, (_, index) => `${escapeCharacter}P${sequence.slice(index * gnuScreenChunkBytes, (index + 1) * gnuScreenChunkBytes)}${escapeCharacter}\\`).join('') : sequence;
 };

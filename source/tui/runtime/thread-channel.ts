@@ -6,17 +6,17 @@ import type {RedactorSync, RedactorUpdate} from '../../core/redact/redactor.ts';
 import {createCodec} from './thread-codec.ts';
 
 export type RemoteFunction = (...parameters: unknown[]) => unknown;
-type Stream = AsyncGenerator<unknown, unknown, void>;
-type Reply = IteratorResult<unknown, unknown>;
+type RemoteStream = AsyncGenerator<unknown, unknown, void>;
+type ChannelReply = IteratorResult<unknown, unknown>;
 
 // Payloads are serialized separately, so that one that cannot be read fails only its own call.
-type Request = {readonly id: number} & (
+type ChannelRequest = {readonly id: number} & (
 	| {readonly kind: 'start'; readonly name: string; readonly payload: Uint8Array; readonly signalIndex: number; readonly isAborted: boolean}
 	| {readonly kind: 'next' | 'return'}
 );
 
-type Message =
-	| Request
+type ChannelMessage =
+	| ChannelRequest
 	| {readonly kind: 'abort'; readonly id: number}
 	| {readonly kind: 'reply'; readonly id: number; readonly payload: Uint8Array}
 	| {readonly kind: 'error'; readonly id: number; readonly error: unknown}
@@ -25,7 +25,7 @@ type Message =
 
 type Channel = {
 	readonly call: (name: string, parameters: readonly unknown[]) => Promise<unknown>;
-	readonly stream: (name: string, parameters: readonly unknown[]) => Stream;
+	readonly stream: (name: string, parameters: readonly unknown[]) => RemoteStream;
 };
 
 type ChannelOptions = {
@@ -39,21 +39,21 @@ type ChannelOptions = {
 /** Applying a batch of this size takes a few milliseconds. */
 const updatesPerMessage = 100;
 
-const isStream = (value: unknown): value is Stream => typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
+const isStream = (value: unknown): value is RemoteStream => typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
 
 /** Arguments and results must be plain data, apart from one `AbortSignal` argument. */
 export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBusy}: ChannelOptions): Channel => {
 	const outgoing = new Map<number, PromiseWithResolvers<Uint8Array>>();
 	const controllers = new Map<number, AbortController>();
-	const streams = new Map<number, Stream>();
+	const streams = new Map<number, RemoteStream>();
 	let nextId = 0;
 	let failure: Error | undefined;
 
-	const send = (message: Message): void => {
+	const send = (message: ChannelMessage): void => {
 		// The other thread must know a secret before it receives any data that may contain it.
 		const updates = redactor.take();
 		for (let start = 0; start < updates.length; start += updatesPerMessage) {
-			port.postMessage({kind: 'redactor', updates: updates.slice(start, start + updatesPerMessage)} satisfies Message);
+			port.postMessage({kind: 'redactor', updates: updates.slice(start, start + updatesPerMessage)} satisfies ChannelMessage);
 		}
 
 		port.postMessage(message);
@@ -63,7 +63,7 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		send({kind: 'record', id, payload});
 	});
 
-	const execute = async (message: Request): Promise<Reply> => {
+	const execute = async (message: ChannelRequest): Promise<ChannelReply> => {
 		if (message.kind !== 'start') {
 			return streams.get(message.id)![message.kind](undefined);
 		}
@@ -86,7 +86,7 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		return result.next();
 	};
 
-	const serve = async (message: Request): Promise<void> => {
+	const serve = async (message: ChannelRequest): Promise<void> => {
 		const {id} = message;
 		try {
 			const reply = await execute(message);
@@ -102,7 +102,7 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		streams.delete(id);
 	};
 
-	const receive = (message: Message): void => {
+	const receive = (message: ChannelMessage): void => {
 		switch (message.kind) {
 			case 'redactor': {
 				redactor.apply(message.updates);
@@ -142,7 +142,7 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		let reason = 'it exited';
 		try {
 			for await (const [message] of on(port as Worker, 'message', {close: ['exit', 'close']})) {
-				receive(message as Message);
+				receive(message as ChannelMessage);
 				// Node delivers queued messages in one burst, which would delay keyboard input.
 				await setImmediate();
 			}
@@ -156,7 +156,7 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		}
 	};
 
-	const request = async (message: Request): Promise<Reply> => {
+	const request = async (message: ChannelRequest): Promise<ChannelReply> => {
 		if (failure !== undefined) {
 			throw failure;
 		}
@@ -166,14 +166,14 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		onBusy?.(true);
 		try {
 			send(message);
-			return codec.decode(await reply.promise) as Reply;
+			return codec.decode(await reply.promise) as ChannelReply;
 		} finally {
 			outgoing.delete(message.id);
 			onBusy?.(outgoing.size > 0);
 		}
 	};
 
-	async function * stream(name: string, parameters: readonly unknown[]): Stream {
+	async function * stream(name: string, parameters: readonly unknown[]): RemoteStream {
 		const id = nextId++;
 		const signalIndex = parameters.findIndex(value => value instanceof AbortSignal);
 		const signal = parameters[signalIndex] as AbortSignal | undefined;

@@ -7,8 +7,8 @@ runner and one journal. The CLI calls the same use cases directly.
 import {Worker, type MessagePort} from 'node:worker_threads';
 import {createRedactor} from '../../core/redact/create-redactor.ts';
 import type {Session} from '../../ports/session.ts';
-import type {Use} from '../state/effect.ts';
-import type {UseTable} from './runner.ts';
+import type {EffectName} from '../state/effect.ts';
+import type {EffectHandlers} from './runner.ts';
 import {openChannel, type RemoteFunction} from './thread-channel.ts';
 
 const serviceNames = ['store', 'writer', 'objects', 'cluster', 'helm', 'files', 'clock'] as const;
@@ -34,7 +34,7 @@ export type WorkerData = {
 };
 
 /** Starts the worker. It keeps the process alive only while a use case is running. */
-export const startWorker = (session: Session, entry: URL): UseTable => {
+export const startWorker = (session: Session, entry: URL): EffectHandlers => {
 	const {redactor, terminal: _terminal, ...settings} = session;
 	const methodNames = Object.fromEntries(serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]));
 	const methods = new Map(serviceNames.flatMap(name => Object.entries(session[name] ?? {}).map(([key, method]) => [`${name}.${key}`, method as RemoteFunction])));
@@ -52,18 +52,18 @@ export const startWorker = (session: Session, entry: URL): UseTable => {
 		},
 	});
 	worker.unref();
-	return new Proxy({}, {get: (_, name: Use) => (...parameters: unknown[]) => channel.stream(name, parameters)}) as UseTable;
+	return new Proxy({}, {get: (_, name: EffectName) => (...parameters: unknown[]) => channel.stream(name, parameters)}) as EffectHandlers;
 };
 
 /** Rebuilds the session inside the worker and serves its use cases. */
-export const serveUseCases = (port: MessagePort, data: WorkerData, createUseCases: (session: Session) => UseTable): void => {
+export const serveUseCases = (port: MessagePort, data: WorkerData, createUseCases: (session: Session) => EffectHandlers): void => {
 	const redactor = createRedactor(data.redactorKey);
-	const channel = openChannel(port, {redactor: redactor.sync, resolve: name => useCases[name as Use] as RemoteFunction});
+	const channel = openChannel(port, {redactor: redactor.sync, resolve: name => useCases[name as EffectName] as RemoteFunction});
 	const remoteMethod = (name: string): RemoteFunction => (...parameters) => channel[specialMethods[name] === 'stream' ? 'stream' : 'call'](name, parameters);
 	const services = Object.fromEntries(serviceNames.map(name => {
 		const keys = data.session[name];
 		return [name, keys === null ? null : Object.fromEntries(keys.map(key => [key, remoteMethod(`${name}.${key}`)]))];
 	}));
 	const session = {...data.session, ...services, redactor} as unknown as Session;
-	const useCases: UseTable = createUseCases({...session, clock: {...session.clock, now: () => Date.now() + data.clockOffsetMs}});
+	const useCases: EffectHandlers = createUseCases({...session, clock: {...session.clock, now: () => Date.now() + data.clockOffsetMs}});
 };

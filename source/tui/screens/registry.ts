@@ -2,14 +2,14 @@ import type {ComponentType} from 'react';
 import type {ViewProperties} from '../components/shown-model.ts';
 import {TextScreenView} from '../components/text-view.tsx';
 import type {Screen} from '../state/screen.ts';
-import type {Ground} from '../state/surroundings.ts';
+import type {UiSettings} from '../state/surroundings.ts';
 import {backupsScreen} from './backups/model.ts';
 import {BackupsView} from './backups/view.tsx';
 import {diffScreen} from './diff/model.ts';
 import {groupScreen} from './group/model.ts';
-import {objectScreen} from './object/model.ts';
-import {pageScreen} from './page/model.ts';
-import {PageView} from './page/view.tsx';
+import {resourceScreen} from './object/model.ts';
+import {runbookScreen} from './page/model.ts';
+import {RunbookView} from './page/view.tsx';
 import {planScreen} from './plan/model.ts';
 import {PlanView} from './plan/view.tsx';
 import {releaseScreen} from './release/model.ts';
@@ -23,8 +23,8 @@ const screens = {
 	backups: {...backupsScreen, view: BackupsView},
 	diff: {...diffScreen, view: TextScreenView},
 	group: {...groupScreen, view: PlanView},
-	object: {...objectScreen, view: TextScreenView},
-	page: {...pageScreen, view: PageView},
+	object: {...resourceScreen, view: TextScreenView},
+	page: {...runbookScreen, view: RunbookView},
 	plan: {...planScreen, view: PlanView},
 	release: {...releaseScreen, view: ReleaseView},
 	releases: {...releasesScreen, view: ReleasesView},
@@ -34,16 +34,16 @@ const screens = {
 type ScreenId = keyof typeof screens;
 export type ScreenState<Id extends ScreenId = ScreenId> = ReturnType<typeof screens[Id]['open']>;
 export type ScreenModel<Id extends ScreenId = ScreenId> = ReturnType<typeof screens[Id]['select']>;
-type Input<Id extends ScreenId> = Parameters<typeof screens[Id]['open']>[0];
-export type OpenScreenIntent = {[Id in ScreenId]: {readonly kind: `open-${Id}`} & Input<Id>}[ScreenId];
+type ScreenInput<Id extends ScreenId> = Parameters<typeof screens[Id]['open']>[0];
+export type OpenScreenIntent = {[Id in ScreenId]: {readonly kind: `open-${Id}`} & ScreenInput<Id>}[ScreenId];
 
-type Entry<Id extends ScreenId> = Screen<ScreenState<Id> & {readonly kind: Id}, ScreenModel<Id> & {readonly kind: Id}, Input<Id>> & {
+type ScreenEntry<Id extends ScreenId> = Screen<ScreenState<Id> & {readonly kind: Id}, ScreenModel<Id> & {readonly kind: Id}, ScreenInput<Id>> & {
 	readonly view: ComponentType<ViewProperties<ScreenModel<Id>>>;
 };
 
 // This annotation makes the compiler check that each entry's id, state, model and view belong together.
-const registry: {readonly [Id in ScreenId]: Entry<Id>} = screens;
+const screenRegistry: {readonly [Id in ScreenId]: ScreenEntry<Id>} = screens;
 
-export const getScreen = <Id extends ScreenId>(id: Id): Entry<Id> => registry[id];
+export const getScreen = <Id extends ScreenId>(id: Id): ScreenEntry<Id> => screenRegistry[id];
 
-export const openScreen = (intent: OpenScreenIntent, ground: Ground): ScreenState => getScreen(intent.kind.slice('open-'.length) as ScreenId).open(intent, ground);
+export const openScreen = (intent: OpenScreenIntent, settings: UiSettings): ScreenState => getScreen(intent.kind.slice('open-'.length) as ScreenId).open(intent, settings);

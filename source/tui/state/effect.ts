@@ -1,42 +1,42 @@
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
-import type {SideRow} from '../../core/drift/side-by-side.ts';
-import type {ToldBlock} from '../../core/drift/tell-block.ts';
+import type {SideBySideRow} from '../../core/drift/side-by-side.ts';
+import type {ResourceSection} from '../../core/drift/tell-block.ts';
 import type {DriftSummary, ObjectDrift} from '../../core/drift/types.ts';
 import type {GroupOutcome, GroupPlan} from '../../core/group/types.ts';
-import type {HelmFound} from '../../core/helm/found.ts';
+import type {HelmBinary} from '../../core/helm/found.ts';
 import type {History, ReleaseReference, ReleaseRow, Revision} from '../../core/ledger/types.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
-import type {RepairOffer} from '../../core/plan/repair/types.ts';
-import type {ToldPlan} from '../../core/plan/tell-objects.ts';
+import type {RepairSuggestion} from '../../core/plan/repair/types.ts';
+import type {FormattedPlan} from '../../core/plan/tell-objects.ts';
 import type {Plan} from '../../core/plan/types.ts';
-import type {ToldLine} from '../../core/print/told.ts';
-import type {Problem, Result} from '../../core/problem/problem.ts';
-import type {Act} from '../../core/report/acts.ts';
-import type {OwnBackup} from '../../core/report/own-backup.ts';
+import type {StyledLine} from '../../core/print/told.ts';
+import type {AppError, Result} from '../../core/problem/problem.ts';
+import type {AuditEntry} from '../../core/report/acts.ts';
+import type {LocalBackup} from '../../core/report/own-backup.ts';
 import type {Triage} from '../../core/runbook/types.ts';
-import type {LedgerListing} from '../../ports/ledger-store.ts';
-import type {Step} from '../../ports/step.ts';
+import type {ReleaseRecordListing} from '../../ports/ledger-store.ts';
+import type {TaskUpdate} from '../../ports/step.ts';
 
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 
 /** Release rows and the storage listing they were built from. */
-export type Releases = {readonly rows: readonly ReleaseRow[]; readonly listing: LedgerListing};
+export type LoadedReleaseList = {readonly rows: readonly ReleaseRow[]; readonly listing: ReleaseRecordListing};
 
 /** `serverTime` is in milliseconds since the epoch. It is null for local files without timestamps. */
-export type Opened = {
+export type LoadedRelease = {
 	readonly triage: Triage;
 	readonly history: History;
 	readonly serverTime: number | null;
 	readonly serverTimeIsFloor: boolean;
 };
 
-export type PartName = 'values' | 'all-values' | 'manifest' | 'hooks';
+export type RecordPartName = 'values' | 'all-values' | 'manifest' | 'hooks';
 
 /** The redacted text of a revision's values, manifest or hooks. */
-export type PartText = {readonly part: PartName; readonly text: string};
+export type RecordPartText = {readonly part: RecordPartName; readonly text: string};
 
 /** The formatted lines of one resource. `object` is its index in the drift report. */
-export type ObjectBlock = ToldBlock & {readonly object: number};
+export type IndexedResourceBlock = ResourceSection & {readonly object: number};
 
 /**
  * A drift report formatted for the Drift and Live tabs. The formatted lines are redacted, but `objects` is raw and must
@@ -48,21 +48,21 @@ export type DriftText = {
 	readonly summary: DriftSummary;
 	readonly ready: string;
 	readonly objects: readonly ObjectDrift[];
-	readonly drift: readonly ObjectBlock[];
-	readonly live: readonly ObjectBlock[];
+	readonly drift: readonly IndexedResourceBlock[];
+	readonly live: readonly IndexedResourceBlock[];
 	/** Errors for the data that could not be read. */
-	readonly unread: readonly ToldLine[];
+	readonly readErrors: readonly StyledLine[];
 	/** Warnings about `drift.ignore` rules that matched nothing. Only the Drift tab displays them. */
-	readonly rules: readonly ToldLine[];
+	readonly rules: readonly StyledLine[];
 };
 
 /** The stored and live YAML of one resource, redacted. */
-export type ObjectText = {readonly address: string; readonly rows: readonly SideRow[]};
+export type ResourceYaml = {readonly address: string; readonly rows: readonly SideBySideRow[]};
 
 /** The formatted, redacted diff of two revisions. */
-export type DiffText = {readonly before: number | null; readonly after: number | null; readonly summary: string; readonly lines: readonly ToldLine[]};
+export type DiffText = {readonly before: number | null; readonly after: number | null; readonly summary: string; readonly lines: readonly StyledLine[]};
 
-export type GroupAsked = {
+export type GroupPlanInput = {
 	readonly request: ActionRequest;
 	readonly releases: readonly ReleaseName[];
 	readonly withDependents: boolean;
@@ -73,46 +73,46 @@ export type GroupAsked = {
 };
 
 /** The input and result type of each effect. Screens request effects by name, and the runtime implements them. */
-export type Uses = {
-	'find-helm': {readonly input: null; readonly value: HelmFound};
-	'list-releases': {readonly input: {readonly namespace: string | null}; readonly value: Releases};
+export type EffectSignatures = {
+	'find-helm': {readonly input: null; readonly value: HelmBinary};
+	'list-releases': {readonly input: {readonly namespace: string | null}; readonly value: LoadedReleaseList};
 	/** Decodes the latest record of each row and rebuilds the rows from the listed `objects`. */
 	'check-releases': {readonly input: {readonly rows: readonly ReleaseRow[]; readonly objects: readonly StoredObject[]}; readonly value: readonly ReleaseRow[]};
 	/** `settle` debounces the request, so that scrolling past a release makes no API calls. */
-	'triage-release': {readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean}; readonly value: Opened};
-	'read-part': {readonly input: {readonly history: History; readonly revision: Revision; readonly part: PartName}; readonly value: PartText};
+	'triage-release': {readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean}; readonly value: LoadedRelease};
+	'read-part': {readonly input: {readonly history: History; readonly revision: Revision; readonly part: RecordPartName}; readonly value: RecordPartText};
 	/** A null `revision` means the deployed revision. `server` uses a server-side dry run. */
 	'read-drift': {readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean}; readonly value: DriftText};
-	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ObjectText};
+	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ResourceYaml};
 	/** `all` includes chart defaults in the compared values. */
 	'read-diff': {readonly input: {readonly history: History; readonly before: number; readonly after: number; readonly all: boolean}; readonly value: DiffText};
 	/** Reads the audit entries of a release from the local journal, oldest first. */
-	'read-acts': {readonly input: ReleaseName; readonly value: readonly Act[]};
-	'list-repairs': {readonly input: ReleaseName & {readonly clientDead: string | null}; readonly value: readonly RepairOffer[]};
+	'read-acts': {readonly input: ReleaseName; readonly value: readonly AuditEntry[]};
+	'list-repairs': {readonly input: ReleaseName & {readonly clientDead: string | null}; readonly value: readonly RepairSuggestion[]};
 	/** A null `release` lists the backups of all releases in the cluster. */
-	'list-backups': {readonly input: {readonly release: ReleaseName | null}; readonly value: readonly OwnBackup[]};
+	'list-backups': {readonly input: {readonly release: ReleaseName | null}; readonly value: readonly LocalBackup[]};
 	/** Plans an action against the current cluster state without changing anything. */
-	rehearse: {readonly input: {readonly release: ReleaseName; readonly goal: ActionRequest; readonly acknowledge: readonly string[]; readonly clientDead: string | null}; readonly value: ToldPlan};
+	planAction: {readonly input: {readonly release: ReleaseName; readonly actionRequest: ActionRequest; readonly acknowledge: readonly string[]; readonly clientDead: string | null}; readonly value: FormattedPlan};
 	/** Plans an action for several releases without changing anything. */
-	'rehearse-group': {readonly input: GroupAsked; readonly value: GroupPlan};
+	'plan-group': {readonly input: GroupPlanInput; readonly value: GroupPlan};
 	/** Runs a confirmed group plan. Aborting takes effect after the current release. */
 	'execute-group': {readonly input: {readonly plan: GroupPlan}; readonly value: GroupOutcome};
 	/** Runs a confirmed plan. */
-	execute: {readonly input: {readonly goal: ActionRequest; readonly plan: Plan; readonly clientDead: string | null}; readonly value: ActionOutcome};
+	execute: {readonly input: {readonly actionRequest: ActionRequest; readonly plan: Plan; readonly clientDead: string | null}; readonly value: ActionOutcome};
 };
 
-export type Use = keyof Uses;
+export type EffectName = keyof EffectSignatures;
 
 /** Effects that change the cluster. Only one runs at a time, and the user cannot leave the screen meanwhile. */
-export const writes: ReadonlySet<Use> = new Set(['execute', 'execute-group']);
+export const writeEffects: ReadonlySet<EffectName> = new Set(['execute', 'execute-group']);
 
 /**
  * Reads use `latest`, which aborts the previous request. Writes use `exclusive`, which rejects a concurrent request.
  */
-export type Mode = 'latest' | 'exclusive';
+export type EffectMode = 'latest' | 'exclusive';
 
 /** `key` distinguishes concurrent effects of the same screen. */
-export type EffectRequest = {[U in Use]: {readonly use: U; readonly key: string; readonly mode: Mode; readonly input: Uses[U]['input']}}[Use];
+export type EffectRequest = {[U in EffectName]: {readonly use: U; readonly key: string; readonly mode: EffectMode; readonly input: EffectSignatures[U]['input']}}[EffectName];
 
 /** `owner` is the id of the screen that receives the effect's events. */
 export type Effect = EffectRequest & {readonly owner: string};
@@ -120,15 +120,15 @@ export type Effect = EffectRequest & {readonly owner: string};
 /** A lifecycle event of an effect. `stopped` means that the UI aborted it. */
 export type EffectReport<T> =
 	| {readonly kind: 'started'}
-	| {readonly kind: 'step'; readonly step: Step<T>}
+	| {readonly kind: 'step'; readonly step: TaskUpdate<T>}
 	| {readonly kind: 'ended'; readonly result: Result<T>}
 	| {readonly kind: 'stopped'}
-	| {readonly kind: 'refused'; readonly problem: Problem};
+	| {readonly kind: 'refused'; readonly problem: AppError};
 
-export type EffectEvent = {[U in Use]: {readonly use: U; readonly key: string; readonly report: EffectReport<Uses[U]['value']>}}[Use];
+export type EffectEvent = {[U in EffectName]: {readonly use: U; readonly key: string; readonly report: EffectReport<EffectSignatures[U]['value']>}}[EffectName];
 
 /** A side effect that the root reducer asks the runtime to perform. */
-export type Command =
+export type RuntimeCommand =
 	| {readonly kind: 'run'; readonly effect: Effect}
 	/** Aborts the effects of `owner`, or all effects if it is null. `writes` also aborts exclusive effects. */
 	| {readonly kind: 'stop'; readonly owner: string | null; readonly key: string | null; readonly writes: boolean}

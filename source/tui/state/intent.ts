@@ -1,14 +1,14 @@
-import type {Verb} from '../keys/table.ts';
+import type {KeyCommand} from '../keys/table.ts';
 import type {OpenModalIntent} from '../modals/registry.ts';
 import type {OpenScreenIntent} from '../screens/registry.ts';
 import type {ReleaseName} from './effect.ts';
 
-export const tabs = ['decision', 'history', 'drift', 'live', 'values', 'manifest', 'hooks', 'record'] as const;
+export const releaseTabs = ['decision', 'history', 'drift', 'live', 'values', 'manifest', 'hooks', 'record'] as const;
 
-export type Tab = typeof tabs[number];
+export type ReleaseTab = typeof releaseTabs[number];
 
 /** The shortcut of each tab. Users rely on these, so do not renumber them. */
-export const tabDigits: Readonly<Record<Tab, string>> = {
+export const tabDigits: Readonly<Record<ReleaseTab, string>> = {
 	decision: '1', history: '2', drift: '3', live: '4', values: '5', manifest: '6', hooks: '7', record: '8',
 };
 
@@ -21,13 +21,13 @@ export type Intent =
 	| OpenModalIntent
 	| {readonly kind: 'back'}
 	| {readonly kind: 'flash'; readonly tone: FlashTone; readonly text: string}
-	| {readonly kind: 'copy'; readonly text: string; readonly said: string}
+	| {readonly kind: 'copy'; readonly text: string; readonly notice: string}
 	| {readonly kind: 'stop'; readonly key: string}
 	/** Sent by a modal to the screen below it. */
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}
 	| {readonly kind: 'filtered'; readonly text: string}
-	| {readonly kind: 'verb'; readonly verb: Verb}
+	| {readonly kind: 'verb'; readonly verb: KeyCommand}
 	/** An action changed a release, so the screens that display it must reload. */
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
 
-export const copied = (text: string): Intent => ({kind: 'copy', text, said: `Sent to the terminal's clipboard: ${text}`});
+export const copyToClipboard = (text: string): Intent => ({kind: 'copy', text, notice: `Sent to the terminal's clipboard: ${text}`});

@@ -1,53 +1,53 @@
 import type {Keystroke} from '../keys/keystroke.ts';
 
 /** A single-line text input. `at` is the caret position in graphemes. */
-export type LineEdit = {readonly text: string; readonly at: number};
+export type TextInput = {readonly text: string; readonly at: number};
 
-export const emptyLine: LineEdit = {text: '', at: 0};
+export const emptyTextInput: TextInput = {text: '', at: 0};
 
 const segmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
 
-const graphemesOf = (text: string): string[] => Array.from(segmenter.segment(text), ({segment}) => segment);
+const splitInputGraphemes = (text: string): string[] => Array.from(segmenter.segment(text), ({segment}) => segment);
 
 /** Places the caret at the end of the text. */
-export const lineOf = (text: string): LineEdit => ({text, at: graphemesOf(text).length});
+export const createTextInput = (text: string): TextInput => ({text, at: splitInputGraphemes(text).length});
 
-const insert = ({text, at}: LineEdit, added: string): LineEdit => {
-	const graphemes = graphemesOf(text);
-	return {text: [...graphemes.slice(0, at), added, ...graphemes.slice(at)].join(''), at: at + graphemesOf(added).length};
+const insertAtCaret = ({text, at}: TextInput, added: string): TextInput => {
+	const graphemes = splitInputGraphemes(text);
+	return {text: [...graphemes.slice(0, at), added, ...graphemes.slice(at)].join(''), at: at + splitInputGraphemes(added).length};
 };
 
-const remove = ({text}: LineEdit, from: number, to: number): LineEdit => {
-	const graphemes = graphemesOf(text);
+const deleteInputRange = ({text}: TextInput, from: number, to: number): TextInput => {
+	const graphemes = splitInputGraphemes(text);
 	return {text: [...graphemes.slice(0, from), ...graphemes.slice(to)].join(''), at: from};
 };
 
-const wordStart = ({text, at}: LineEdit): number => {
-	const before = graphemesOf(text).slice(0, at).join('').trimEnd();
-	return graphemesOf(before.slice(0, before.lastIndexOf(' ') + 1)).length;
+const findWordStart = ({text, at}: TextInput): number => {
+	const before = splitInputGraphemes(text).slice(0, at).join('').trimEnd();
+	return splitInputGraphemes(before.slice(0, before.lastIndexOf(' ') + 1)).length;
 };
 
 /** Inserts pasted text, replacing line breaks with spaces and removing other control characters. */
-export const paste = (line: LineEdit, text: string): LineEdit => insert(line, text
+export const pasteIntoInput = (line: TextInput, text: string): TextInput => insertAtCaret(line, text
 	.split(/[\n\r]/v)
 	.map(part => part.replaceAll(/\p{Control}/gv, '').trim())
 	.filter(part => part !== '')
 	.join(' '));
 
 /** Returns null if the key is not an editing key. */
-export const edit = (line: LineEdit, key: Keystroke): LineEdit | null => {
+export const applyEditKey = (line: TextInput, key: Keystroke): TextInput | null => {
 	if (key.text !== null) {
-		return insert(line, key.text);
+		return insertAtCaret(line, key.text);
 	}
 
-	const end = graphemesOf(line.text).length;
+	const end = splitInputGraphemes(line.text).length;
 	switch (key.name) {
 		case 'backspace': {
-			return line.at === 0 ? line : remove(line, line.at - 1, line.at);
+			return line.at === 0 ? line : deleteInputRange(line, line.at - 1, line.at);
 		}
 
 		case 'delete': {
-			return line.at === end ? line : remove(line, line.at, line.at + 1);
+			return line.at === end ? line : deleteInputRange(line, line.at, line.at + 1);
 		}
 
 		case 'left': {
@@ -69,11 +69,11 @@ export const edit = (line: LineEdit, key: Keystroke): LineEdit | null => {
 		}
 
 		case 'ctrl-u': {
-			return remove(line, 0, line.at);
+			return deleteInputRange(line, 0, line.at);
 		}
 
 		case 'ctrl-w': {
-			return remove(line, wordStart(line), line.at);
+			return deleteInputRange(line, findWordStart(line), line.at);
 		}
 
 		default: {
@@ -82,7 +82,7 @@ export const edit = (line: LineEdit, key: Keystroke): LineEdit | null => {
 	}
 };
 
-export const aroundCaret = ({text, at}: LineEdit): {readonly before: string; readonly after: string} => {
-	const graphemes = graphemesOf(text);
+export const splitAtCaret = ({text, at}: TextInput): {readonly before: string; readonly after: string} => {
+	const graphemes = splitInputGraphemes(text);
 	return {before: graphemes.slice(0, at).join(''), after: graphemes.slice(at).join('')};
 };

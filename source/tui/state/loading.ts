@@ -1,27 +1,27 @@
-import type {Problem} from '../../core/problem/problem.ts';
+import type {AppError} from '../../core/problem/problem.ts';
 import type {EffectReport} from './effect.ts';
 
 /** `total` is null while it is unknown. */
-type Progress = {readonly what: string; readonly done: number; readonly total: number | null};
+type LoadProgress = {readonly what: string; readonly done: number; readonly total: number | null};
 
 /**
  * The state of an asynchronous read. The previous value is kept during a refresh and after a failed one, so the UI can
  * still display it with its age.
  */
-export type Loading<T> = {
+export type LoadState<T> = {
 	readonly value: T | null;
 	readonly busy: boolean;
-	readonly progress: Progress | null;
-	readonly problem: Problem | null;
+	readonly progress: LoadProgress | null;
+	readonly problem: AppError | null;
 	/** The local time of the last successful load, in milliseconds since the epoch. */
 	readonly at: number | null;
 };
 
-export const notLoaded: Loading<never> = {
+export const notLoaded: LoadState<never> = {
 	value: null, busy: false, progress: null, problem: null, at: null,
 };
 
-export const follow = <T>(loading: Loading<T>, report: EffectReport<T>, now: number): Loading<T> => {
+export const applyEffectReport = <T>(loading: LoadState<T>, report: EffectReport<T>, now: number): LoadState<T> => {
 	switch (report.kind) {
 		case 'started': {
 			return {...loading, busy: true, progress: null, problem: null};

@@ -3,10 +3,10 @@ export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' |
 
 export type Glyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
 
-export type Toned = {readonly text: string; readonly tone: Tone};
+export type TonedText = {readonly text: string; readonly tone: Tone};
 
-export const toned = (text: string, tone: Tone = 'plain'): Toned => ({text, tone});
+export const withTone = (text: string, tone: Tone = 'plain'): TonedText => ({text, tone});
 
-export const glyphTone: Readonly<Record<Glyph, Tone>> = {
+export const tonesByGlyph: Readonly<Record<Glyph, Tone>> = {
 	fine: 'fine', attention: 'attention', broken: 'bad', progress: 'progress', unreadable: 'odd', gone: 'gone',
 };

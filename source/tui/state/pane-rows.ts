@@ -1,5 +1,5 @@
-import {widthOf} from '../../core/text/width.ts';
-import type {Surroundings} from './surroundings.ts';
+import {getDisplayWidth} from '../../core/text/width.ts';
+import type {ScreenContext} from './surroundings.ts';
 
 /** The content, scroll position and search state of a scrollable text pane. */
 export type TextPane = {
@@ -18,36 +18,36 @@ export type TextPane = {
 	readonly match: number | null;
 };
 
-export type PaneRoom = {readonly height: number; readonly columns: number};
+export type Viewport = {readonly height: number; readonly columns: number};
 
 /** Reserves two rows for the title and legend, and three columns for the margins. */
-export const textRoom = ({height, size}: Pick<Surroundings, 'height' | 'size'>): PaneRoom => ({height: Math.max(height - 2, 1), columns: size.columns - 3});
+export const getTextViewport = ({height, size}: Pick<ScreenContext, 'height' | 'size'>): Viewport => ({height: Math.max(height - 2, 1), columns: size.columns - 3});
 
 /** The number of columns that word wrapping may leave unused at the end of a row. */
-const ragged = 8;
+const wrapSlackColumns = 8;
 
-const wall = 3;
+const splitDividerColumns = 3;
 
-export const halfOf = (columns: number): number => Math.floor((columns - wall) / 2);
+export const getSplitPaneWidth = (columns: number): number => Math.floor((columns - splitDividerColumns) / 2);
 
-const rowsOfText = (text: string, columns: number): number => Math.max(Math.ceil(widthOf(text) / Math.max(columns - ragged, 1)), 1);
+const estimateWrappedRows = (text: string, columns: number): number => Math.max(Math.ceil(getDisplayWidth(text) / Math.max(columns - wrapSlackColumns, 1)), 1);
 
 /** Errs on the high side, because the view wraps text after redaction and the exact height is unknown here. */
-const rowsOf = ({wrap, lines, beside}: TextPane, index: number, columns: number): number => {
+const estimateLineHeight = ({wrap, lines, beside}: TextPane, index: number, columns: number): number => {
 	if (!wrap) {
 		return 1;
 	}
 
 	const text = lines[index] ?? '';
-	return beside === null ? rowsOfText(text, columns) : Math.max(rowsOfText(text, halfOf(columns)), rowsOfText(beside[index] ?? '', halfOf(columns)));
+	return beside === null ? estimateWrappedRows(text, columns) : Math.max(estimateWrappedRows(text, getSplitPaneWidth(columns)), estimateWrappedRows(beside[index] ?? '', getSplitPaneWidth(columns)));
 };
 
 /** Counts the lines that fit in the viewport starting at `from`. Returns at least 1. */
-export const fitting = (pane: TextPane, from: number, {height, columns}: PaneRoom): number => {
+export const countFittingLines = (pane: TextPane, from: number, {height, columns}: Viewport): number => {
 	let rows = 0;
 	let index = from;
 	while (index < pane.lines.length) {
-		rows += rowsOf(pane, index, columns);
+		rows += estimateLineHeight(pane, index, columns);
 		if (rows > height) {
 			break;
 		}
@@ -59,11 +59,11 @@ export const fitting = (pane: TextPane, from: number, {height, columns}: PaneRoo
 };
 
 /** Counts the lines that fit in the viewport above `before`. Returns at least 1. */
-export const fittingBefore = (pane: TextPane, before: number, {height, columns}: PaneRoom): number => {
+export const countFittingLinesBefore = (pane: TextPane, before: number, {height, columns}: Viewport): number => {
 	let rows = 0;
 	let count = 0;
 	while (before > count) {
-		rows += rowsOf(pane, before - count - 1, columns);
+		rows += estimateLineHeight(pane, before - count - 1, columns);
 		if (rows > height) {
 			break;
 		}
@@ -74,4 +74,4 @@ export const fittingBefore = (pane: TextPane, before: number, {height, columns}:
 	return Math.max(count, 1);
 };
 
-export const lastTop = (pane: TextPane, room: PaneRoom): number => Math.max(pane.lines.length - fittingBefore(pane, pane.lines.length, room), 0);
+export const getMaxScrollTop = (pane: TextPane, viewport: Viewport): number => Math.max(pane.lines.length - countFittingLinesBefore(pane, pane.lines.length, viewport), 0);

@@ -12,8 +12,8 @@ export type Question = {
 type QuestionStep = {readonly prompt: string; readonly expected: string | null};
 
 /** The user confirms the protected context, then each paused GitOps owner, and finally the target of the action. */
-export const confirmSteps = (context: string | null, owners: readonly string[], last: QuestionStep): readonly QuestionStep[] => [
+export const buildConfirmationSteps = (context: string | null, owners: readonly string[], targetStep: QuestionStep): readonly QuestionStep[] => [
 	...context === null ? [] : [{prompt: 'context:', expected: context}],
 	...owners.map(expected => ({prompt: 'paused GitOps owner:', expected})),
-	last,
+	targetStep,
 ];

@@ -1,22 +1,22 @@
-import type {Verb} from '../keys/table.ts';
+import type {KeyCommand} from '../keys/table.ts';
 
 /** The indexes of the selected line and the first visible line. */
 export type ListPosition = {readonly cursor: number; readonly top: number};
 
-export const atTop: ListPosition = {cursor: 0, top: 0};
+export const initialListPosition: ListPosition = {cursor: 0, top: 0};
 
 const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
 /** Clamps a position so that the cursor is in range and visible, and the last page is full. */
-export const settle = ({cursor, top}: ListPosition, count: number, height: number): ListPosition => {
+export const clampListPosition = ({cursor, top}: ListPosition, count: number, height: number): ListPosition => {
 	const rows = Math.max(height, 1);
-	const settled = clamp(cursor, 0, Math.max(count - 1, 0));
-	const lastTop = Math.max(count - rows, 0);
-	return {cursor: settled, top: clamp(clamp(top, settled - rows + 1, settled), 0, lastTop)};
+	const clampedCursor = clamp(cursor, 0, Math.max(count - 1, 0));
+	const maxTop = Math.max(count - rows, 0);
+	return {cursor: clampedCursor, top: clamp(clamp(top, clampedCursor - rows + 1, clampedCursor), 0, maxTop)};
 };
 
 /** Returns the distance in lines, or null if the command is not vertical navigation. */
-const distance = (verb: Verb, count: number, height: number): number | null => {
+const getListScrollDistance = (verb: KeyCommand, count: number, height: number): number | null => {
 	switch (verb) {
 		case 'down': {
 			return 1;
@@ -49,13 +49,13 @@ const distance = (verb: Verb, count: number, height: number): number | null => {
 };
 
 /** Returns null if the command is not vertical navigation. */
-export const moveCursor = (position: ListPosition, verb: Verb, count: number, height: number): ListPosition | null => {
-	const lines = distance(verb, count, height);
-	return lines === null ? null : settle({...position, cursor: clamp(position.cursor + lines, 0, Math.max(count - 1, 0))}, count, height);
+export const moveCursor = (position: ListPosition, verb: KeyCommand, count: number, height: number): ListPosition | null => {
+	const lines = getListScrollDistance(verb, count, height);
+	return lines === null ? null : clampListPosition({...position, cursor: clamp(position.cursor + lines, 0, Math.max(count - 1, 0))}, count, height);
 };
 
 /** Scrolls content that has no cursor. Returns null if the command is not vertical navigation. */
-export const moveTop = (top: number, verb: Verb, count: number, height: number): number | null => {
-	const lines = distance(verb, count, height);
+export const moveScrollTop = (top: number, verb: KeyCommand, count: number, height: number): number | null => {
+	const lines = getListScrollDistance(verb, count, height);
 	return lines === null ? null : clamp(top + lines, 0, Math.max(count - height, 0));
 };

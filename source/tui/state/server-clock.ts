@@ -13,14 +13,14 @@ export type ServerClock = {
 };
 
 /** Adds the locally elapsed time to the last server time. A lower bound does not advance. */
-export const serverNow = ({time, floor, at}: ServerClock, now: number): number | null => time === null ? null : (floor ? time : time + Math.max(now - at, 0));
+export const estimateServerTime = ({time, floor, at}: ServerClock, now: number): number | null => time === null ? null : (floor ? time : time + Math.max(now - at, 0));
 
 /** Builds the clock used to detect stale pending revisions. `staleAfter` is in seconds. */
-export const lockClock = (clock: ServerClock, now: number, staleAfter: number): LockClock => ({now: serverNow(clock, now), nowIsFloor: clock.floor, staleAfter});
+export const toLockClock = (clock: ServerClock, now: number, staleAfter: number): LockClock => ({now: estimateServerTime(clock, now), nowIsFloor: clock.floor, staleAfter});
 
 /** Returns null if the timestamp or the server time is unknown. The age is never negative. */
-export const ageOf = (written: string | null, clock: ServerClock, now: number): number | null => {
-	const from = written === null ? NaN : Date.parse(written);
-	const until = serverNow(clock, now);
+export const getServerAgeSeconds = (timestamp: string | null, clock: ServerClock, now: number): number | null => {
+	const from = timestamp === null ? NaN : Date.parse(timestamp);
+	const until = estimateServerTime(clock, now);
 	return until === null || Number.isNaN(from) ? null : Math.max(0, Math.floor((until - from) / 1000));
 };

@@ -1,32 +1,32 @@
-import type {Verb} from '../keys/table.ts';
+import type {KeyCommand} from '../keys/table.ts';
 import type {EffectRequest} from './effect.ts';
-import {copied, type Intent} from './intent.ts';
-import {ask, next, type Outcome} from './outcome.ts';
+import {copyToClipboard, type Intent} from './intent.ts';
+import {withIntents, nextState, type ScreenUpdate} from './outcome.ts';
 
 /** The intent that opens the selected item, the text to copy for it, and the effect that reloads the list. */
-type ShortList = {readonly opens: Intent | null; readonly text: string | null; readonly reading: EffectRequest};
+type ListCommandTargets = {readonly opens: Intent | null; readonly text: string | null; readonly reading: EffectRequest};
 
 /** Handles the open, copy, reload and back commands of a simple list. */
-export const onListVerb = <State>(state: State, verb: Verb, {opens, text, reading}: ShortList): Outcome<State> => {
+export const handleListCommand = <State>(state: State, verb: KeyCommand, {opens, text, reading}: ListCommandTargets): ScreenUpdate<State> => {
 	switch (verb) {
 		case 'open': {
-			return opens === null ? next(state) : ask(state, opens);
+			return opens === null ? nextState(state) : withIntents(state, opens);
 		}
 
 		case 'copy': {
-			return text === null ? next(state) : ask(state, copied(text));
+			return text === null ? nextState(state) : withIntents(state, copyToClipboard(text));
 		}
 
 		case 'reload': {
-			return next(state, [reading]);
+			return nextState(state, [reading]);
 		}
 
 		case 'back': {
-			return ask(state, {kind: 'back'});
+			return withIntents(state, {kind: 'back'});
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };

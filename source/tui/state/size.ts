@@ -1,7 +1,7 @@
 /** The terminal's size in cells. */
-export type Size = {readonly columns: number; readonly rows: number};
+export type TerminalSize = {readonly columns: number; readonly rows: number};
 
 /** Below this size, the UI displays only a request to enlarge the terminal. */
-const smallest: Size = {columns: 40, rows: 10};
+const minTerminalSize: TerminalSize = {columns: 40, rows: 10};
 
-export const fitsScreen = ({columns, rows}: Size): boolean => columns >= smallest.columns && rows >= smallest.rows;
+export const isTerminalLargeEnough = ({columns, rows}: TerminalSize): boolean => columns >= minTerminalSize.columns && rows >= minTerminalSize.rows;

@@ -5,8 +5,8 @@ import type {PaneModel} from './text-pane.ts';
 export type TextModel = {readonly kind: 'text'; readonly title: string; readonly where: string; readonly aside: string | null; readonly pane: PaneModel; readonly tones: readonly Tone[] | null};
 
 /** A loading message or an error that replaces the screen content. */
-export type SaidModel = {readonly kind: 'said'; readonly title: string; readonly hint: string | null; readonly tone: Tone};
+export type NoticeModel = {readonly kind: 'said'; readonly title: string; readonly hint: string | null; readonly tone: Tone};
 
-export const said = (title: string, tone: Tone = 'quiet', hint: string | null = null): SaidModel => ({
+export const createNotice = (title: string, tone: Tone = 'quiet', hint: string | null = null): NoticeModel => ({
 	kind: 'said', title, hint, tone,
 });

@@ -1,23 +1,23 @@
-import type {Verb} from '../keys/table.ts';
-import {fitting, fittingBefore, halfOf, lastTop, type PaneRoom, type TextPane} from './pane-rows.ts';
+import type {KeyCommand} from '../keys/table.ts';
+import {countFittingLines, countFittingLinesBefore, getSplitPaneWidth, getMaxScrollTop, type Viewport, type TextPane} from './pane-rows.ts';
 
 export const emptyPane: TextPane = {
 	lines: [], beside: null, cursor: null, top: 0, left: 0, wrap: false, query: '', matches: [], match: null,
 };
 
-const panStep = 8;
+const horizontalScrollColumns = 8;
 
-const find = ({lines, beside}: Pick<TextPane, 'lines' | 'beside'>, query: string): number[] => {
-	const wanted = query.toLowerCase();
-	const holds = (line: string | undefined): boolean => line?.toLowerCase().includes(wanted) ?? false;
-	return wanted === '' ? [] : lines.flatMap((line, index) => holds(line) || holds(beside?.[index]) ? [index] : []);
+const findMatchingLines = ({lines, beside}: Pick<TextPane, 'lines' | 'beside'>, query: string): number[] => {
+	const lowercaseQuery = query.toLowerCase();
+	const containsQuery = (line: string | undefined): boolean => line?.toLowerCase().includes(lowercaseQuery) ?? false;
+	return lowercaseQuery === '' ? [] : lines.flatMap((line, index) => containsQuery(line) || containsQuery(beside?.[index]) ? [index] : []);
 };
 
-type LinesOptions = {readonly keep?: boolean; readonly beside?: readonly string[] | null};
+type PaneContentOptions = {readonly keep?: boolean; readonly beside?: readonly string[] | null};
 
 /** Replaces the content and preserves the wrap setting and search query. `keep` also preserves the scroll position. */
-export const withLines = (pane: TextPane, lines: readonly string[], {keep = false, beside = null}: LinesOptions = {}): TextPane => {
-	const matches = find({lines, beside}, pane.query);
+export const setPaneLines = (pane: TextPane, lines: readonly string[], {keep = false, beside = null}: PaneContentOptions = {}): TextPane => {
+	const matches = findMatchingLines({lines, beside}, pane.query);
 	const last = Math.max(lines.length - 1, 0);
 	return {
 		...pane,
@@ -31,10 +31,10 @@ export const withLines = (pane: TextPane, lines: readonly string[], {keep = fals
 	};
 };
 
-export const withText = (pane: TextPane, text: string, keep = false): TextPane => withLines(pane, text.trimEnd().split('\n'), {keep});
+export const setPaneText = (pane: TextPane, text: string, keep = false): TextPane => setPaneLines(pane, text.trimEnd().split('\n'), {keep});
 
 /** Returns the distance in lines, or null if the command is not vertical navigation. Pages overlap by one line. */
-const distance = (pane: TextPane, verb: Verb, room: PaneRoom): number | null => {
+const getPaneScrollDistance = (pane: TextPane, verb: KeyCommand, viewport: Viewport): number | null => {
 	const from = pane.cursor ?? pane.top;
 	switch (verb) {
 		case 'down': {
@@ -46,11 +46,11 @@ const distance = (pane: TextPane, verb: Verb, room: PaneRoom): number | null => 
 		}
 
 		case 'page-down': {
-			return Math.max(fitting(pane, from, room) - 1, 1);
+			return Math.max(countFittingLines(pane, from, viewport) - 1, 1);
 		}
 
 		case 'page-up': {
-			return -Math.max(fittingBefore(pane, from, room) - 1, 1);
+			return -Math.max(countFittingLinesBefore(pane, from, viewport) - 1, 1);
 		}
 
 		case 'first': {
@@ -67,17 +67,17 @@ const distance = (pane: TextPane, verb: Verb, room: PaneRoom): number | null => 
 	}
 };
 
-const placed = (pane: TextPane, top: number, room: PaneRoom): TextPane => ({...pane, top: Math.max(0, Math.min(top, lastTop(pane, room)))});
+const scrollPaneTo = (pane: TextPane, top: number, viewport: Viewport): TextPane => ({...pane, top: Math.max(0, Math.min(top, getMaxScrollTop(pane, viewport)))});
 
 /** Clamps the cursor to the content and scrolls it into view. */
-const withCursor = (pane: TextPane, line: number, room: PaneRoom): TextPane => {
+const setPaneCursor = (pane: TextPane, line: number, viewport: Viewport): TextPane => {
 	const cursor = Math.max(0, Math.min(line, pane.lines.length - 1));
-	const lowest = cursor + 1 - fittingBefore(pane, cursor + 1, room);
-	return placed({...pane, cursor}, Math.max(Math.min(pane.top, cursor), lowest), room);
+	const minTop = cursor + 1 - countFittingLinesBefore(pane, cursor + 1, viewport);
+	return scrollPaneTo({...pane, cursor}, Math.max(Math.min(pane.top, cursor), minTop), viewport);
 };
 
 /** Moves the cursor, skipping blank lines. */
-const moveCursor = (pane: TextPane, lines: number, room: PaneRoom): TextPane => {
+const movePaneCursor = (pane: TextPane, lines: number, viewport: Viewport): TextPane => {
 	const target = Math.max(0, Math.min((pane.cursor ?? 0) + lines, pane.lines.length - 1));
 	const step = Math.sign(lines);
 	let cursor = target;
@@ -85,56 +85,56 @@ const moveCursor = (pane: TextPane, lines: number, room: PaneRoom): TextPane => 
 		cursor += step;
 	}
 
-	return withCursor(pane, pane.lines[cursor] === undefined ? target : cursor, room);
+	return setPaneCursor(pane, pane.lines[cursor] === undefined ? target : cursor, viewport);
 };
 
 /** Scrolls a line into view and selects it if the pane has a cursor. */
-export const showLine = (pane: TextPane, line: number, room: PaneRoom): TextPane => {
-	const isVisible = line >= pane.top && line < pane.top + fitting(pane, pane.top, room);
-	const shown = isVisible ? pane : placed(pane, line - Math.floor(room.height / 3), room);
-	return pane.cursor === null ? shown : withCursor(shown, line, room);
+export const revealLine = (pane: TextPane, line: number, viewport: Viewport): TextPane => {
+	const isVisible = line >= pane.top && line < pane.top + countFittingLines(pane, pane.top, viewport);
+	const scrolled = isVisible ? pane : scrollPaneTo(pane, line - Math.floor(viewport.height / 3), viewport);
+	return pane.cursor === null ? scrolled : setPaneCursor(scrolled, line, viewport);
 };
 
 /** Jumps to the nearest candidate line in the given direction. Returns null if there is none. */
-export const showNext = (pane: TextPane, among: readonly number[], by: 1 | -1, room: PaneRoom): TextPane | null => {
+export const revealNextLine = (pane: TextPane, candidates: readonly number[], direction: 1 | -1, viewport: Viewport): TextPane | null => {
 	const from = pane.cursor ?? pane.top;
-	const line = by === 1 ? among.find(index => index > from) : among.findLast(index => index < from);
-	return line === undefined ? null : showLine(pane, line, room);
+	const line = direction === 1 ? candidates.find(index => index > from) : candidates.findLast(index => index < from);
+	return line === undefined ? null : revealLine(pane, line, viewport);
 };
 
-const showMatch = (pane: TextPane, match: number, room: PaneRoom): TextPane => showLine({...pane, match}, pane.matches[match] ?? 0, room);
+const revealMatch = (pane: TextPane, match: number, viewport: Viewport): TextPane => revealLine({...pane, match}, pane.matches[match] ?? 0, viewport);
 
 /** Searches case-insensitively and jumps to the first match at or after the current position. */
-export const search = (pane: TextPane, query: string, room: PaneRoom): TextPane => {
-	const matches = find(pane, query);
+export const searchPane = (pane: TextPane, query: string, viewport: Viewport): TextPane => {
+	const matches = findMatchingLines(pane, query);
 	const searched = {...pane, query, matches, match: null};
 	if (matches.length === 0) {
 		return searched;
 	}
 
-	const ahead = matches.findIndex(line => line >= (pane.cursor ?? pane.top));
-	return showMatch(searched, Math.max(ahead, 0), room);
+	const nextMatch = matches.findIndex(line => line >= (pane.cursor ?? pane.top));
+	return revealMatch(searched, Math.max(nextMatch, 0), viewport);
 };
 
 /** Returns null if text panes do not handle the command. */
-export const readOn = (pane: TextPane, verb: Verb, room: PaneRoom): TextPane | null => {
-	const lines = distance(pane, verb, room);
+export const handlePaneCommand = (pane: TextPane, verb: KeyCommand, viewport: Viewport): TextPane | null => {
+	const lines = getPaneScrollDistance(pane, verb, viewport);
 	if (lines !== null) {
-		return pane.cursor === null ? placed(pane, pane.top + lines, room) : moveCursor(pane, lines, room);
+		return pane.cursor === null ? scrollPaneTo(pane, pane.top + lines, viewport) : movePaneCursor(pane, lines, viewport);
 	}
 
 	switch (verb) {
 		case 'left': {
-			return {...pane, left: Math.max(pane.left - panStep, 0)};
+			return {...pane, left: Math.max(pane.left - horizontalScrollColumns, 0)};
 		}
 
 		case 'right': {
-			return pane.wrap ? pane : {...pane, left: pane.left + panStep};
+			return pane.wrap ? pane : {...pane, left: pane.left + horizontalScrollColumns};
 		}
 
 		case 'wrap': {
-			const turned = {...pane, wrap: !pane.wrap, left: 0};
-			return pane.cursor === null ? turned : withCursor(turned, pane.cursor, room);
+			const toggled = {...pane, wrap: !pane.wrap, left: 0};
+			return pane.cursor === null ? toggled : setPaneCursor(toggled, pane.cursor, viewport);
 		}
 
 		case 'next-match':
@@ -145,7 +145,7 @@ export const readOn = (pane: TextPane, verb: Verb, room: PaneRoom): TextPane | n
 			}
 
 			const from = pane.match ?? (verb === 'next-match' ? -1 : 0);
-			return showMatch(pane, (from + (verb === 'next-match' ? 1 : -1) + length) % length, room);
+			return revealMatch(pane, (from + (verb === 'next-match' ? 1 : -1) + length) % length, viewport);
 		}
 
 		default: {
@@ -171,28 +171,28 @@ export type PaneModel = {
 	readonly where: string;
 };
 
-const whereOf = (pane: TextPane, top: number, room: PaneRoom): string => {
+const formatPanePosition = (pane: TextPane, top: number, viewport: Viewport): string => {
 	const {lines, query, matches, match} = pane;
 	if (query !== '') {
 		return matches.length === 0 ? `no match for ${query}` : `match ${match === null ? '·' : match + 1} of ${matches.length} for ${query}`;
 	}
 
-	const end = top + fitting(pane, top, room);
+	const end = top + countFittingLines(pane, top, viewport);
 	return top === 0 && end >= lines.length ? `${lines.length} lines` : `${top + 1} to ${Math.min(end, lines.length)} of ${lines.length}`;
 };
 
-export const selectPane = (pane: TextPane, room: PaneRoom): PaneModel => {
-	const top = Math.min(pane.top, lastTop(pane, room));
+export const selectPane = (pane: TextPane, viewport: Viewport): PaneModel => {
+	const top = Math.min(pane.top, getMaxScrollTop(pane, viewport));
 	const line = pane.match === null ? null : pane.matches[pane.match] ?? null;
 	return {
-		lines: pane.lines.slice(top, top + room.height),
-		beside: pane.beside === null ? null : {lines: pane.beside.slice(top, top + room.height), columns: halfOf(room.columns)},
+		lines: pane.lines.slice(top, top + viewport.height),
+		beside: pane.beside === null ? null : {lines: pane.beside.slice(top, top + viewport.height), columns: getSplitPaneWidth(viewport.columns)},
 		cursorAt: pane.cursor === null ? null : pane.cursor - top,
 		top,
 		left: pane.left,
 		wrap: pane.wrap,
 		// If the pane has a cursor, it already marks the match.
-		matchAt: pane.cursor !== null || line === null || line < top || line >= top + room.height ? null : line - top,
-		where: whereOf(pane, top, room),
+		matchAt: pane.cursor !== null || line === null || line < top || line >= top + viewport.height ? null : line - top,
+		where: formatPanePosition(pane, top, viewport),
 	};
 };

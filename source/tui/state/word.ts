@@ -4,9 +4,9 @@ import type {Question} from './question.ts';
  * The user's confirmation that the Helm client that wrote a pending revision is dead. It applies only to that revision,
  * because a later one may belong to a running client.
  */
-export type Word = {readonly revision: number; readonly reason: string};
+export type LockOverride = {readonly revision: number; readonly reason: string};
 
-export const askWord = (release: string, revision: number): Question => ({
+export const buildLockOverridePrompt = (release: string, revision: number): Question => ({
 	id: 'client-dead',
 	title: `Is the Helm client that wrote revision ${revision} of ${release} dead?`,
 	lines: [
@@ -16,4 +16,4 @@ export const askWord = (release: string, revision: number): Question => ({
 	steps: [{prompt: 'How do you know?', expected: null}],
 });
 
-export const otherLock = ({revision}: Word): string => `The latest revision changed, so your override for revision ${revision} no longer applies.`;
+export const formatExpiredOverride = ({revision}: LockOverride): string => `The latest revision changed, so your override for revision ${revision} no longer applies.`;

@@ -1,7 +1,7 @@
 import {createContext, useContext} from 'react';
-import {glyphsFor, type Glyphs} from './glyphs.ts';
+import {getGlyphs, type Glyphs} from './glyphs.ts';
 
-const GlyphContext = createContext<Glyphs>(glyphsFor(true));
+const GlyphContext = createContext<Glyphs>(getGlyphs(true));
 
 export const GlyphProvider = GlyphContext.Provider;
 

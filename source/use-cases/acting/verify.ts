@@ -1,37 +1,37 @@
-import {belongsTo} from '../../core/ledger/belongs-to.ts';
+import {belongsToRelease} from '../../core/ledger/belongs-to.ts';
 import {parseRecordName} from '../../core/object/record-name.ts';
 import type {StoredObject} from '../../core/object/stored-object.ts';
-import {movedCluster, movedRecords} from '../../core/plan/moved.ts';
-import type {SeenRecord} from '../../core/plan/strangers.ts';
+import {diffClusterIdentity, diffPinnedRecords} from '../../core/plan/moved.ts';
+import type {ObservedRecord} from '../../core/plan/strangers.ts';
 import type {Plan} from '../../core/plan/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import {drained, inside} from '../progress.ts';
+import {drainSteps, forwardProgress} from '../progress.ts';
 
-const revisionOf = ({labels, name}: StoredObject): number | null => {
+const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null => {
 	const label = Number(labels['version']);
 	return Number.isSafeInteger(label) && label > 0 ? label : parseRecordName(name)?.revision ?? null;
 };
 
 /** Reads the current metadata of the release's records in one request. */
-export const seeRecords = async ({store}: Session, {release, cluster}: Plan, signal: AbortSignal): Promise<Result<readonly SeenRecord[]>> => {
-	const listed = await drained(inside(store.list({namespace: release.namespace ?? cluster.namespace, name: release.name}, signal)));
+export const readCurrentRecordStates = async ({store}: Session, {release, cluster}: Plan, signal: AbortSignal): Promise<Result<readonly ObservedRecord[]>> => {
+	const listed = await drainSteps(forwardProgress(store.list({namespace: release.namespace ?? cluster.namespace, name: release.name}, signal)));
 	return listed.ok
-		? ok(listed.value.objects.filter(object => object.driver === release.driver && belongsTo(object, release.name)).map(object => ({
+		? ok(listed.value.objects.filter(object => object.driver === release.driver && belongsToRelease(object, release.name)).map(object => ({
 			name: object.name,
 			uid: object.uid,
 			resourceVersion: object.resourceVersion,
-			revision: revisionOf(object),
+			revision: parseStoredRevisionNumber(object),
 			status: object.labels['status'] ?? null,
 		})))
 		: listed;
 };
 
-export const moved = (sentences: readonly string[]): {readonly ok: false; readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string}} => ({
+export const failStalePlan = (changes: readonly string[]): {readonly ok: false; readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string}} => ({
 	ok: false,
 	problem: {
 		code: 'moved',
-		message: `The plan is out of date: ${sentences.join(' ')}`,
+		message: `The plan is out of date: ${changes.join(' ')}`,
 		hint: 'Nothing was run. Plan the action again and review the new plan.',
 	},
 });
@@ -39,7 +39,7 @@ export const moved = (sentences: readonly string[]): {readonly ok: false; readon
 /**
  * Verifies that the cluster identity and release records are unchanged since planning. Errors: `moved` and read errors.
  */
-export const verify = async (session: Session, plan: Plan, signal: AbortSignal): Promise<Result<null>> => {
+export const verifyPlanIsCurrent = async (session: Session, plan: Plan, signal: AbortSignal): Promise<Result<null>> => {
 	if (session.cluster === null) {
 		return fail('read-only', 'This action requires a cluster connection.');
 	}
@@ -49,16 +49,16 @@ export const verify = async (session: Session, plan: Plan, signal: AbortSignal):
 		return identity;
 	}
 
-	const elsewhere = movedCluster(plan.cluster, identity.value);
-	if (elsewhere.length > 0) {
-		return moved(elsewhere);
+	const clusterChanges = diffClusterIdentity(plan.cluster, identity.value);
+	if (clusterChanges.length > 0) {
+		return failStalePlan(clusterChanges);
 	}
 
-	const seen = await seeRecords(session, plan, signal);
-	if (!seen.ok) {
-		return seen;
+	const currentRecords = await readCurrentRecordStates(session, plan, signal);
+	if (!currentRecords.ok) {
+		return currentRecords;
 	}
 
-	const changes = movedRecords(plan.records, seen.value);
-	return changes.length === 0 ? ok(null) : moved(changes);
+	const changes = diffPinnedRecords(plan.records, currentRecords.value);
+	return changes.length === 0 ? ok(null) : failStalePlan(changes);
 };

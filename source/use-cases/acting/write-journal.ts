@@ -1,11 +1,11 @@
 import type {JournalEntry} from '../../core/journal/journal-text.ts';
 import type {Plan} from '../../core/plan/types.ts';
-import type {Problem, Result} from '../../core/problem/problem.ts';
+import type {AppError, Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import {personOf} from '../person.ts';
+import {getCachedUsername} from '../person.ts';
 
 /** The fields of a journal entry that do not come from the plan or session. */
-export type Line = {
+export type JournalEntryInput = {
 	readonly action?: string;
 	readonly step: string | null;
 	readonly result: string;
@@ -15,16 +15,16 @@ export type Line = {
 };
 
 /** Formats an error for a journal entry's `details`. */
-export const problemDetails = ({message, hint}: Problem): readonly string[] => hint === null ? [message] : [message, hint];
+export const formatErrorDetails = ({message, hint}: AppError): readonly string[] => hint === null ? [message] : [message, hint];
 
 /** Appends a journal entry for a plan. The caller must redact `reason` if it could contain a secret. */
-export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason, details}: Line): Promise<Result<null>> => {
+export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason, details}: JournalEntryInput): Promise<Result<null>> => {
 	const {files, clock} = session;
 	const entry: JournalEntry = {
 		time: new Date(clock.now()).toISOString(),
 		context: cluster.context,
 		server: cluster.server,
-		person: personOf(session),
+		person: getCachedUsername(session),
 		release: `${release.namespace ?? cluster.namespace}/${release.name}`,
 		action,
 		digest,

@@ -1,117 +1,117 @@
-import {deployedRevision, lastRevision} from '../../core/ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../../core/ledger/believed.ts';
 import type {History} from '../../core/ledger/types.ts';
-import {addressOf, type KindScope, type ObjectName} from '../../core/manifest/address.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
-import {ownerOf} from '../../core/ownership/owner-of.ts';
+import {formatResourceAddress, type KindScope, type ObjectName} from '../../core/manifest/address.ts';
+import {parseLiveObjectMetadata} from '../../core/object/live-object.ts';
+import {determineResourceOwner} from '../../core/ownership/owner-of.ts';
 import type {ObjectOwner} from '../../core/ownership/types.ts';
-import {withoutMarks} from '../../core/ownership/without-marks.ts';
-import {objectsNamed, type NamedKind} from '../../core/plan/adopt/parse-object.ts';
-import type {AdoptObject, OtherRelease} from '../../core/plan/adopt/types.ts';
+import {stripReleaseAnnotations} from '../../core/ownership/without-marks.ts';
+import {resolveResourceArgument, type ResolvableKind} from '../../core/plan/adopt/parse-object.ts';
+import type {AdoptTarget, OtherRelease} from '../../core/plan/adopt/types.ts';
 import {fail, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {LiveAnswer} from '../../ports/cluster.ts';
-import {usualKinds} from '../drift/read-neighbours.ts';
-import {readStored} from '../drift/read-stored.ts';
-import type {Look} from '../look.ts';
-import {elsewhere, readListers, type Listers} from './read-listers.ts';
-import type {WantedObject} from './read-sources.ts';
+import type {ResourceLookup} from '../../ports/cluster.ts';
+import {commonChartKinds} from '../drift/read-neighbours.ts';
+import {readStoredManifest} from '../drift/read-stored.ts';
+import type {CachedSession} from '../look.ts';
+import {otherNamespacesLabel, readReleaseInventories, type ReleaseInventories} from './read-listers.ts';
+import type {RequestedResource} from './read-sources.ts';
 
 /**
  * The live resources, and the namespaces in which some releases could not be read. `missing` counts manifest resources
  * that do not exist yet.
  */
-type ReadObjects = {readonly objects: readonly AdoptObject[]; readonly unlooked: readonly string[]; readonly missing: number};
+type AdoptionResources = {readonly objects: readonly AdoptTarget[]; readonly uncheckedNamespaces: readonly string[]; readonly missing: number};
 
-type Mine = {readonly namespace: string; readonly name: string};
+type AdoptionReleaseName = {readonly namespace: string; readonly name: string};
 
 /** A requested resource, the names it could resolve to, and the lookup result for each. */
-type Looked = {readonly wanted: WantedObject; readonly names: readonly ObjectName[]; readonly answers: ReadonlyArray<Result<LiveAnswer>>};
+type AdoptionLookup = {readonly wanted: RequestedResource; readonly names: readonly ObjectName[]; readonly answers: ReadonlyArray<Result<ResourceLookup>>};
 
-const nobody: Pick<AdoptObject, 'marked' | 'listedBy' | 'listedHere'> = {marked: null, listedBy: [], listedHere: []};
+const noReleaseOwnership: Pick<AdoptTarget, 'marked' | 'listedBy' | 'listedHere'> = {marked: null, listedBy: [], listedHere: []};
 
-const absent = (wanted: WantedObject, found: AdoptObject['found'], more: Partial<AdoptObject> = {}): AdoptObject => ({
-	text: wanted.text,
-	isOfManifest: wanted.isOptional,
-	found,
+const createAdoptionCandidate = (requested: RequestedResource, lookupResult: AdoptTarget['found'], overrides: Partial<AdoptTarget> = {}): AdoptTarget => ({
+	text: requested.text,
+	isOfManifest: requested.isOptional,
+	found: lookupResult,
 	candidates: [],
-	name: wanted.name,
+	name: requested.name,
 	live: null,
 	verb: null,
-	owner: found === 'unread' ? {kind: 'unknown', verb: null} : {kind: 'absent'},
-	...nobody,
-	...more,
+	owner: lookupResult === 'unread' ? {kind: 'unknown', verb: null} : {kind: 'absent'},
+	...noReleaseOwnership,
+	...overrides,
 });
 
 /**
  * An ownerReference takes precedence over copied Helm metadata, unless this release's manifest includes the resource. A
  * managing tool counts as the owner if no existing release claims the resource.
  */
-const ownerIn = (live: JsonValue, mine: Mine, {isListed, isGone}: {readonly isListed: boolean; readonly isGone: boolean}): ObjectOwner => {
-	const release = {release: mine.name, namespace: mine.namespace};
-	const owner = ownerOf(live, release);
-	const below = ownerOf(withoutMarks(live), release);
-	return below.kind === 'controller' && !isListed && (below.reference || owner.kind === 'nobody' || isGone) ? below : owner;
+const resolveEffectiveOwner = (live: JsonValue, targetRelease: AdoptionReleaseName, {isListed, isGone: isOwnerUninstalled}: {readonly isListed: boolean; readonly isGone: boolean}): ObjectOwner => {
+	const release = {release: targetRelease.name, namespace: targetRelease.namespace};
+	const owner = determineResourceOwner(live, release);
+	const nonHelmOwner = determineResourceOwner(stripReleaseAnnotations(live), release);
+	return nonHelmOwner.kind === 'controller' && !isListed && (nonHelmOwner.reference || owner.kind === 'nobody' || isOwnerUninstalled) ? nonHelmOwner : owner;
 };
 
-const markedBy = (owner: ObjectOwner, address: string, {releases, unlooked}: Listers): OtherRelease | null => {
+const findAnnotatedRelease = (owner: ObjectOwner, address: string, {releases, uncheckedNamespaces}: ReleaseInventories): OtherRelease | null => {
 	if (owner.kind !== 'other-release') {
 		return null;
 	}
 
 	const {namespace, name} = owner;
-	const found = releases.find(release => release.namespace === namespace && release.name === name);
-	if (found === undefined) {
+	const lookupResult = releases.find(release => release.namespace === namespace && release.name === name);
+	if (lookupResult === undefined) {
 		return {
 			namespace,
 			name,
 			lists: null,
-			state: unlooked.includes(namespace) || unlooked.includes(elsewhere) ? 'unknown' : 'none',
+			state: uncheckedNamespaces.includes(namespace) || uncheckedNamespaces.includes(otherNamespacesLabel) ? 'unknown' : 'none',
 		};
 	}
 
 	return {
 		namespace,
 		name,
-		lists: found.addresses.has(address) ? true : (found.isWhole ? false : null),
-		state: found.status === 'uninstalled' ? 'uninstalled' : 'live',
+		lists: lookupResult.addresses.has(address) ? true : (lookupResult.isWhole ? false : null),
+		state: lookupResult.status === 'uninstalled' ? 'uninstalled' : 'live',
 	};
 };
 
-const found = ({wanted, names, answers}: Looked): AdoptObject => {
+const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLookup): AdoptTarget => {
 	if (names.length === 0) {
-		return absent(wanted, 'no-kind');
+		return createAdoptionCandidate(requested, 'no-kind');
 	}
 
-	const here = answers.flatMap((answer, index) => answer.ok && answer.value.found === 'here' ? [{name: names[index]!, live: answer.value.value}] : []);
-	const distinct = new Map(here.map(one => [liveObjectOf(one.live)?.uid ?? addressOf(one.name), one])).values().toArray();
+	const matches = results.flatMap((result, index) => result.ok && result.value.found === 'here' ? [{name: names[index]!, live: result.value.value}] : []);
+	const distinct = new Map(matches.map(item => [parseLiveObjectMetadata(item.live)?.uid ?? formatResourceAddress(item.name), item])).values().toArray();
 	const [first] = distinct;
 	const [name] = names;
 	if (distinct.length > 1) {
-		return absent(wanted, 'several', {candidates: distinct.map(one => addressOf(one.name))});
+		return createAdoptionCandidate(requested, 'several', {candidates: distinct.map(item => formatResourceAddress(item.name))});
 	}
 
 	if (first !== undefined) {
-		return absent(wanted, 'one', {...first});
+		return createAdoptionCandidate(requested, 'one', {...first});
 	}
 
-	const unread = answers.find(answer => !answer.ok || answer.value.found === 'unseen');
-	return unread === undefined
-		? absent(wanted, 'none', {name: name!})
-		: absent(wanted, 'unread', {name: name!, verb: !unread.ok && unread.problem.code === 'forbidden' ? `get ${name!.kind}` : null});
+	const failedLookup = results.find(result => !result.ok || result.value.found === 'unseen');
+	return failedLookup === undefined
+		? createAdoptionCandidate(requested, 'none', {name: name!})
+		: createAdoptionCandidate(requested, 'unread', {name: name!, verb: !failedLookup.ok && failedLookup.problem.code === 'forbidden' ? `get ${name!.kind}` : null});
 };
 
-type Ground = {readonly namespace: string; readonly served: readonly KindScope[] | null};
+type AdoptionScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
 
 /** Returns the resource addresses in this release's latest and deployed revisions, keyed by revision. */
-const listedHere = async (look: Look, history: History, ground: Ground, signal: AbortSignal): Promise<ReadonlyMap<number, ReadonlySet<string>>> => {
+const readAddressesByRevision = async (session: CachedSession, history: History, scope: AdoptionScope, signal: AbortSignal): Promise<ReadonlyMap<number, ReadonlySet<string>>> => {
 	const lists = new Map<number, ReadonlySet<string>>();
-	for (const listing of [lastRevision(history), deployedRevision(history)]) {
+	for (const listing of [getLastRevision(history), getDeployedRevision(history)]) {
 		const [revision, release] = [listing?.revision ?? null, listing?.record.decoded?.release ?? null];
 		if (revision === null || release === null) {
 			continue;
 		}
 
-		const stored = await readStored(look, release, ground, signal);
+		const stored = await readStoredManifest(session, release, scope, signal);
 		lists.set(revision, new Set(stored.objects.map(({address}) => address)));
 	}
 
@@ -123,49 +123,49 @@ const listedHere = async (look: Look, history: History, ground: Ground, signal: 
  * namespaces of the resources, their owners and this release, or all namespaces for cluster-scoped resources.
  * Manifest resources that do not exist yet are only counted. Secrets in the resources are registered with the redactor.
  */
-export const readAdoptObjects = async (look: Look, wanted: readonly WantedObject[], {history, mine}: {readonly history: History; readonly mine: Mine}, signal: AbortSignal): Promise<ReadObjects> => {
-	const discovery = await look.cluster?.discover(signal);
+export const readAdoptionResources = async (session: CachedSession, requested: readonly RequestedResource[], {history, ownRelease: targetRelease}: {readonly history: History; readonly ownRelease: AdoptionReleaseName}, signal: AbortSignal): Promise<AdoptionResources> => {
+	const discovery = await session.cluster?.discover(signal);
 	const served = discovery?.ok === true ? discovery.value.kinds : null;
-	const kinds: readonly NamedKind[] = served ?? usualKinds;
-	const places = wanted.map(one => one.name === null ? objectsNamed(one.text, kinds, mine.namespace) : [one.name]);
-	const all = places.flat();
-	const answers = all.length === 0 ? [] : await look.cluster?.read(all, signal) ?? all.map(() => fail('read-only', 'Reading live resources requires a cluster connection.'));
+	const kinds: readonly ResolvableKind[] = served ?? commonChartKinds;
+	const candidateNames = requested.map(item => item.name === null ? resolveResourceArgument(item.text, kinds, targetRelease.namespace) : [item.name]);
+	const allNames = candidateNames.flat();
+	const results = allNames.length === 0 ? [] : await session.cluster?.read(allNames, signal) ?? allNames.map(() => fail('read-only', 'Reading live resources requires a cluster connection.'));
 	let next = 0;
-	const looked = wanted.map((one, index): Looked => {
-		const names = places[index]!;
+	const lookups = requested.map((item, index): AdoptionLookup => {
+		const names = candidateNames[index]!;
 		next += names.length;
-		return {wanted: one, names, answers: answers.slice(next - names.length, next)};
+		return {wanted: item, names, answers: results.slice(next - names.length, next)};
 	});
-	const objects = looked.map(one => found(one));
+	const objects = lookups.map(item => lookupResult(item));
 	for (const {live} of objects) {
-		look.redactor.learnJson(live);
+		session.redactor.learnJson(live);
 	}
 
-	const there = objects.filter(({found: state}, index) => state !== 'none' || !wanted[index]!.isOptional);
-	const plain = new Map(there.map(object => [object, object.found === 'one' ? ownerOf(object.live, {release: mine.name, namespace: mine.namespace}) : object.owner]));
-	const namespaces = new Set([mine.namespace, ...there.flatMap(({name}) => name?.namespace ?? []), ...plain.values().flatMap(owner => owner.kind === 'other-release' ? [owner.namespace] : [])]);
+	const candidates = objects.filter(({found: state}, index) => state !== 'none' || !requested[index]!.isOptional);
+	const declaredOwners = new Map(candidates.map(object => [object, object.found === 'one' ? determineResourceOwner(object.live, {release: targetRelease.name, namespace: targetRelease.namespace}) : object.owner]));
+	const namespaces = new Set([targetRelease.namespace, ...candidates.flatMap(({name}) => name?.namespace ?? []), ...declaredOwners.values().flatMap(owner => owner.kind === 'other-release' ? [owner.namespace] : [])]);
 	// A cluster-scoped resource can belong to a release in any namespace.
-	const isClusterScoped = there.some(({name, found: state}) => state === 'one' && name?.namespace === null);
-	const listers = await readListers(look, [...namespaces, ...isClusterScoped ? [null] : []], {mine, served}, signal);
-	const own = await listedHere(look, history, {namespace: mine.namespace, served}, signal);
+	const isClusterScoped = candidates.some(({name, found: state}) => state === 'one' && name?.namespace === null);
+	const inventories = await readReleaseInventories(session, [...namespaces, ...isClusterScoped ? [null] : []], {ownRelease: targetRelease, served}, signal);
+	const addressesByRevision = await readAddressesByRevision(session, history, {namespace: targetRelease.namespace, served}, signal);
 	return {
-		objects: there.map(object => {
+		objects: candidates.map(object => {
 			if (object.found !== 'one') {
 				return object;
 			}
 
-			const address = addressOf(object.name!);
-			const marked = markedBy(plain.get(object)!, address, listers);
-			const here = own.entries().filter(([, addresses]) => addresses.has(address)).map(([revision]) => revision).toArray();
+			const address = formatResourceAddress(object.name!);
+			const annotatedRelease = findAnnotatedRelease(declaredOwners.get(object)!, address, inventories);
+			const matches = addressesByRevision.entries().filter(([, addresses]) => addresses.has(address)).map(([revision]) => revision).toArray();
 			return {
 				...object,
-				owner: ownerIn(object.live, mine, {isListed: here.length > 0, isGone: marked?.state === 'none' || marked?.state === 'uninstalled'}),
-				marked,
-				listedBy: listers.releases.filter(({addresses, status}) => status !== 'uninstalled' && addresses.has(address)).map(({namespace, name}) => `${namespace}/${name}`),
-				listedHere: here,
+				owner: resolveEffectiveOwner(object.live, targetRelease, {isListed: matches.length > 0, isGone: annotatedRelease?.state === 'none' || annotatedRelease?.state === 'uninstalled'}),
+				marked: annotatedRelease,
+				listedBy: inventories.releases.filter(({addresses, status}) => status !== 'uninstalled' && addresses.has(address)).map(({namespace, name}) => `${namespace}/${name}`),
+				listedHere: matches,
 			};
 		}),
-		unlooked: listers.unlooked,
-		missing: objects.length - there.length,
+		uncheckedNamespaces: inventories.uncheckedNamespaces,
+		missing: objects.length - candidates.length,
 	};
 };

@@ -1,15 +1,15 @@
-import {groupOf} from '../../core/manifest/address.ts';
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
-import {keeps, makerKinds} from '../../core/ownership/makers.ts';
-import type {Owner} from '../../core/ownership/types.ts';
+import {getApiGroup} from '../../core/manifest/address.ts';
+import {isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
+import {managesRelease, releaseControllerKinds} from '../../core/ownership/makers.ts';
+import type {ExternalOwner} from '../../core/ownership/types.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 
-const most = 1000;
+const maxControllerResourcesPerKind = 1000;
 
-const placeOf = (object: JsonValue): string => {
-	const metadata = isApiObject(object) ? objectAt(object, 'metadata') : {};
-	return [textAt(metadata, 'namespace'), textAt(metadata, 'name')].filter(part => part !== null).join('/');
+const formatNamespacedName = (object: JsonValue): string => {
+	const metadata = isApiObject(object) ? getObjectField(object, 'metadata') : {};
+	return [getStringField(metadata, 'namespace'), getStringField(metadata, 'name')].filter(part => part !== null).join('/');
 };
 
 /**
@@ -18,21 +18,21 @@ const placeOf = (object: JsonValue): string => {
  * Each served kind is listed cluster-wide, falling back to the release's namespace. If it cannot be listed, detection
  * relies on labels and annotations alone.
  */
-export const readMakers = async (cluster: Cluster, release: {readonly name: string; readonly namespace: string}, signal: AbortSignal): Promise<readonly Owner[]> => {
+export const readManagingControllers = async (cluster: Cluster, release: {readonly name: string; readonly namespace: string}, signal: AbortSignal): Promise<readonly ExternalOwner[]> => {
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : [];
-	const found = await Promise.all(makerKinds.map(async ({tool, group, kind}): Promise<readonly Owner[]> => {
-		const known = served.find(entry => entry.kind === kind && groupOf(entry.apiVersion) === group);
-		if (known === undefined) {
+	const found = await Promise.all(releaseControllerKinds.map(async ({tool, group, kind}): Promise<readonly ExternalOwner[]> => {
+		const servedKind = served.find(entry => entry.kind === kind && getApiGroup(entry.apiVersion) === group);
+		if (servedKind === undefined) {
 			return [];
 		}
 
 		const list = async (namespace: string | null): ReturnType<Cluster['list']> => cluster.list({
-			apiVersion: known.apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: most,
+			apiVersion: servedKind.apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: maxControllerResourcesPerKind,
 		}, signal);
-		const everywhere = await list(null);
-		const listed = everywhere.ok || !known.namespaced ? everywhere : await list(release.namespace);
-		return listed.ok ? listed.value.filter(object => keeps(kind, object, release)).map(object => ({tool, mark: `${kind} ${placeOf(object)} manages this release`, where: 'live resources'})) : [];
+		const clusterWide = await list(null);
+		const listed = clusterWide.ok || !servedKind.namespaced ? clusterWide : await list(release.namespace);
+		return listed.ok ? listed.value.filter(object => managesRelease(kind, object, release)).map(object => ({tool, mark: `${kind} ${formatNamespacedName(object)} manages this release`, where: 'live resources'})) : [];
 	}));
 	return found.flat();
 };

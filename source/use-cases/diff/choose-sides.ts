@@ -1,34 +1,34 @@
 import type {History} from '../../core/ledger/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {chooseReadable, type ReadableRevision} from '../choose-revision.ts';
+import {selectReadableRevision, type ReadableRevision} from '../choose-revision.ts';
 
-export type Sides = {readonly before: ReadableRevision; readonly after: ReadableRevision};
+export type DiffRevisions = {readonly before: ReadableRevision; readonly after: ReadableRevision};
 
-const highest = (numbers: readonly number[]): number | null => numbers.length === 0 ? null : Math.max(...numbers);
+const maxOrNull = (numbers: readonly number[]): number | null => numbers.length === 0 ? null : Math.max(...numbers);
 
 /**
  * Selects the revisions to compare. Defaults to the two newest release records, regardless of their status.
  *
  * Errors: `not-found`, `record-fault`, `forbidden`.
  */
-export const chooseSides = (history: History, {before, after}: {readonly before: number | null; readonly after: number | null}): Result<Sides> => {
+export const selectDiffRevisions = (history: History, {before, after}: {readonly before: number | null; readonly after: number | null}): Result<DiffRevisions> => {
 	const {name} = history.release;
 	const numbers = history.revisions.map(({revision}) => revision).filter(revision => revision !== null);
-	const second = after ?? highest(numbers);
-	if (second === null) {
+	const afterNumber = after ?? maxOrNull(numbers);
+	if (afterNumber === null) {
 		return fail('not-found', `No release record of ${name} has a valid revision number.`, `Run \`helm-triage history ${name}\` to see the error for each record.`);
 	}
 
-	const first = before ?? highest(numbers.filter(number => number < second));
-	if (first === null) {
-		return fail('not-found', `Release ${name} has no revision before revision ${second} to compare with.`, `Run \`helm-triage show ${name}@${second} manifest\` to see its manifest.`);
+	const beforeNumber = before ?? maxOrNull(numbers.filter(number => number < afterNumber));
+	if (beforeNumber === null) {
+		return fail('not-found', `Release ${name} has no revision before revision ${afterNumber} to compare with.`, `Run \`helm-triage show ${name}@${afterNumber} manifest\` to see its manifest.`);
 	}
 
-	const one = chooseReadable(history, first);
-	if (!one.ok) {
-		return one;
+	const beforeResult = selectReadableRevision(history, beforeNumber);
+	if (!beforeResult.ok) {
+		return beforeResult;
 	}
 
-	const other = chooseReadable(history, second);
-	return other.ok ? ok({before: one.value, after: other.value}) : other;
+	const afterResult = selectReadableRevision(history, afterNumber);
+	return afterResult.ok ? ok({before: beforeResult.value, after: afterResult.value}) : afterResult;
 };

@@ -1,19 +1,19 @@
-import {deployedRevision, lastRevision} from '../../core/ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../../core/ledger/believed.ts';
 import type {History} from '../../core/ledger/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {chooseReadable, type ReadableRevision} from '../choose-revision.ts';
+import {selectReadableRevision, type ReadableRevision} from '../choose-revision.ts';
 
 /**
  * Selects the revision to compare with the cluster: the requested one, otherwise the deployed or latest one.
  *
  * Fails if the requested revision is missing or unreadable, or with `record-fault` if neither default can be decoded.
  */
-export const chooseRevision = (history: History, wanted: number | null): Result<ReadableRevision> => {
-	if (wanted !== null) {
-		return chooseReadable(history, wanted);
+export const selectDriftRevision = (history: History, requested: number | null): Result<ReadableRevision> => {
+	if (requested !== null) {
+		return selectReadableRevision(history, requested);
 	}
 
-	for (const revision of [deployedRevision(history), lastRevision(history)]) {
+	for (const revision of [getDeployedRevision(history), getLastRevision(history)]) {
 		const release = revision?.record.decoded?.release ?? null;
 		if (revision !== null && release !== null) {
 			return ok({revision, release});
@@ -21,6 +21,6 @@ export const chooseRevision = (history: History, wanted: number | null): Result<
 	}
 
 	const {name} = history.release;
-	const unseen = history.revisions.find(({record}) => record.decoded?.release !== null && record.decoded?.release !== undefined);
-	return unseen === undefined ? fail('record-fault', `Release ${name} has no readable release record, so there is no manifest to compare with.`, `Run \`helm-triage history ${name}\` to see the error for each record.`) : fail('record-fault', `Helm cannot read any release record of ${name}, so there is no default revision to compare with.`, `Run \`helm-triage history ${name}\` for details, or specify a revision: helm-triage drift ${name}@${unseen.revision}.`);
+	const decodableRevision = history.revisions.find(({record}) => record.decoded?.release !== null && record.decoded?.release !== undefined);
+	return decodableRevision === undefined ? fail('record-fault', `Release ${name} has no readable release record, so there is no manifest to compare with.`, `Run \`helm-triage history ${name}\` to see the error for each record.`) : fail('record-fault', `Helm cannot read any release record of ${name}, so there is no default revision to compare with.`, `Run \`helm-triage history ${name}\` for details, or specify a revision: helm-triage drift ${name}@${decodableRevision.revision}.`);
 };

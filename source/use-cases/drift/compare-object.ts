@@ -1,38 +1,38 @@
 import {compareObjects} from '../../core/drift/compare.ts';
-import {blameByConflicts} from '../../core/drift/conflict-blame.ts';
-import {desiredOf} from '../../core/drift/desired.ts';
-import {blameOf} from '../../core/drift/fields/blame.ts';
+import {findOwnerInConflicts} from '../../core/drift/conflict-blame.ts';
+import {buildDesiredObject} from '../../core/drift/desired.ts';
+import {findFieldOwner} from '../../core/drift/fields/blame.ts';
 import {readManagedFields} from '../../core/drift/fields/managed-fields.ts';
-import {foldDifference} from '../../core/drift/fold-difference.ts';
-import type {Fold} from '../../core/drift/fold.ts';
-import {folds} from '../../core/drift/folds/folds.ts';
-import {marksOf} from '../../core/drift/marks.ts';
-import {foldMarks, foreignBecause, stateOf} from '../../core/drift/object-state.ts';
-import {compareByServer} from '../../core/drift/server.ts';
-import type {Folded, ObjectDrift, RawChange} from '../../core/drift/types.ts';
-import type {Unlisted} from '../../core/drift/unlisted.ts';
-import {isHeldByOthers, refusedWarnings} from '../../core/drift/warnings.ts';
-import {groupOf} from '../../core/manifest/address.ts';
+import {normalizeDifference} from '../../core/drift/fold-difference.ts';
+import type {Normalizer} from '../../core/drift/fold.ts';
+import {builtInNormalizers} from '../../core/drift/folds/folds.ts';
+import {readHelmOwnership} from '../../core/drift/marks.ts';
+import {normalizeOwnership, describeForeignOwner, getDriftState} from '../../core/drift/object-state.ts';
+import {compareWithDryRun} from '../../core/drift/server.ts';
+import type {IgnoredDifference, ObjectDrift, FieldDifference} from '../../core/drift/types.ts';
+import type {UnlistedResource} from '../../core/drift/unlisted.ts';
+import {isOwnedByOtherManager, createApplyFailureWarnings} from '../../core/drift/warnings.ts';
+import {getApiGroup} from '../../core/manifest/address.ts';
 import type {ManifestObject} from '../../core/manifest/objects.ts';
 import type {Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {LiveAnswer} from '../../ports/cluster.ts';
-import type {JudgeWrites} from './next-writes.ts';
-import type {Neighbours} from './read-neighbours.ts';
-import type {ServerAnswer} from './server-method.ts';
+import type {ResourceLookup} from '../../ports/cluster.ts';
+import type {ApplyPredictorFactory} from './next-writes.ts';
+import type {DriftRelatedResources} from './read-neighbours.ts';
+import type {DriftDryRunResult} from './server-method.ts';
 
 /** The context shared by all resources in one drift check. */
-export type Ground = Pick<Neighbours, 'surroundings'> & {
+export type DriftCheckContext = Pick<DriftRelatedResources, 'clusterContext'> & {
 	readonly release: string;
 	readonly namespace: string;
-	readonly judge: JudgeWrites;
+	readonly evaluate: ApplyPredictorFactory;
 	/** The normalizer for the `drift.ignore` rules, or null if there are none. */
-	readonly ignore: Fold | null;
+	readonly ignore: Normalizer | null;
 	/** Dry-run results by resource address, or null for a local comparison. */
-	readonly server: ReadonlyMap<string, ServerAnswer> | null;
+	readonly server: ReadonlyMap<string, DriftDryRunResult> | null;
 };
 
-const blank: Pick<ObjectDrift, 'changes' | 'folded' | 'extras' | 'warnings' | 'method' | 'health'> = {
+const emptyDriftFields: Pick<ObjectDrift, 'changes' | 'folded' | 'extras' | 'warnings' | 'method' | 'health'> = {
 	changes: [],
 	folded: [],
 	extras: [],
@@ -42,14 +42,14 @@ const blank: Pick<ObjectDrift, 'changes' | 'folded' | 'extras' | 'warnings' | 'm
 };
 
 /** An empty path represents the whole resource. */
-const whole = (change: RawChange['change']): RawChange => ({
+const createResourceDifference = (change: FieldDifference['change']): FieldDifference => ({
 	path: [],
 	change,
 	stored: null,
 	live: null,
 });
 
-const namesOf = ({address, apiVersion, kind, namespace, name}: ManifestObject | Unlisted): Pick<ObjectDrift, 'address' | 'apiVersion' | 'kind' | 'namespace' | 'name'> => ({
+const pickResourceIdentity = ({address, apiVersion, kind, namespace, name}: ManifestObject | UnlistedResource): Pick<ObjectDrift, 'address' | 'apiVersion' | 'kind' | 'namespace' | 'name'> => ({
 	address,
 	apiVersion,
 	kind,
@@ -57,9 +57,9 @@ const namesOf = ({address, apiVersion, kind, namespace, name}: ManifestObject | 
 	name,
 });
 
-const unknownObject = (object: ManifestObject, why: string): ObjectDrift => ({
-	...namesOf(object),
-	...blank,
+const reportUnknownResource = (object: ManifestObject, why: string): ObjectDrift => ({
+	...pickResourceIdentity(object),
+	...emptyDriftFields,
 	state: 'unknown',
 	why,
 	document: object.document,
@@ -67,47 +67,47 @@ const unknownObject = (object: ManifestObject, why: string): ObjectDrift => ({
 });
 
 /** A resource that exists only in the manifest or only in the cluster. */
-type OneSided = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'> & {readonly change: RawChange['change']; readonly desired: JsonValue};
+type UnmatchedResource = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'> & {readonly change: FieldDifference['change']; readonly desired: JsonValue};
 
-const foldWhole = (change: RawChange, {apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>, {desired, live}: Pick<OneSided, 'desired' | 'live'>, {ignore, surroundings}: Ground): Folded | null => ignore === null
+const applyResourceIgnoreRules = (change: FieldDifference, {apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>, {desired, live}: Pick<UnmatchedResource, 'desired' | 'live'>, {ignore, clusterContext}: DriftCheckContext): IgnoredDifference | null => ignore === null
 	? null
-	: foldDifference({
+	: normalizeDifference({
 		change,
 		storedParent: null,
 		liveParent: null,
 		shape: [],
-		standing: 'stored',
+		relation: 'stored',
 	}, {
-		group: groupOf(apiVersion),
+		group: getApiGroup(apiVersion),
 		apiVersion,
 		kind,
 		desired,
 		live,
 		managers: [],
-		ours: null,
-		surroundings,
+		releaseManager: null,
+		clusterContext,
 	}, [ignore]);
 
 /** Reports a missing or unlisted resource as one difference, unless an ignore rule covers it. */
-const oneSidedObject = (object: ManifestObject | Unlisted, side: OneSided, ground: Ground): ObjectDrift => {
-	const {state, why, document, desired, live} = side;
-	const change = whole(side.change);
-	const ignored = foldWhole(change, object, side, ground);
+const reportUnmatchedResource = (object: ManifestObject | UnlistedResource, unmatched: UnmatchedResource, context: DriftCheckContext): ObjectDrift => {
+	const {state, why, document, desired, live} = unmatched;
+	const change = createResourceDifference(unmatched.change);
+	const ignored = applyResourceIgnoreRules(change, object, unmatched, context);
 	return {
-		...namesOf(object),
-		...blank,
+		...pickResourceIdentity(object),
+		...emptyDriftFields,
 		state,
 		why,
 		changes: ignored === null
 			? [{
 				...change,
 				blame: null,
-				next: ground.judge({
+				next: context.evaluate({
 					...object,
 					desired,
 					live,
 					managers: readManagedFields(live),
-					ours: null,
+					releaseManager: null,
 				})(change),
 			}]
 			: [],
@@ -117,85 +117,85 @@ const oneSidedObject = (object: ManifestObject | Unlisted, side: OneSided, groun
 	};
 };
 
-const missingObject = (object: ManifestObject, desired: JsonValue, ground: Ground): ObjectDrift => oneSidedObject(object, {
+const reportMissingResource = (object: ManifestObject, desired: JsonValue, context: DriftCheckContext): ObjectDrift => reportUnmatchedResource(object, {
 	state: 'missing',
 	why: 'The resource is in the manifest but not in the cluster.',
 	change: 'missing',
 	desired,
 	live: null,
 	document: object.document,
-}, ground);
+}, context);
 
-const answerOf = ({address}: ManifestObject, {server}: Ground): ServerAnswer | null => server?.get(address) ?? null;
+const getDryRunResult = ({address}: ManifestObject, {server}: DriftCheckContext): DriftDryRunResult | null => server?.get(address) ?? null;
 
-function presentObject(object: ManifestObject, desired: JsonValue, live: JsonValue, ground: Ground): ObjectDrift {
-	const answer = answerOf(object, ground);
+function compareExistingResource(object: ManifestObject, desired: JsonValue, live: JsonValue, context: DriftCheckContext): ObjectDrift {
+	const result = getDryRunResult(object, context);
 	const managers = readManagedFields(live);
-	const sides = {
+	const input = {
 		desired,
 		live,
 		managers,
-		folds: ground.ignore === null ? folds : [...folds, ground.ignore],
-		surroundings: ground.surroundings,
+		normalizers: context.ignore === null ? builtInNormalizers : [...builtInNormalizers, context.ignore],
+		clusterContext: context.clusterContext,
 	};
-	const {changes: raw, folded, extras, warnings, ours} = answer?.kind === 'applied' ? compareByServer(sides, answer.forced) : compareObjects(sides);
-	const conflicts = answer?.kind === 'applied' ? answer.conflicts : [];
-	const marks = foldMarks(raw, ours);
-	const foreign = foreignBecause(marksOf(live), ground, ours);
-	const judge = ground.judge({
+	const {changes: rawChanges, folded, extras, warnings, releaseManager} = result?.kind === 'applied' ? compareWithDryRun(input, result.forced) : compareObjects(input);
+	const conflicts = result?.kind === 'applied' ? result.conflicts : [];
+	const ownership = normalizeOwnership(rawChanges, releaseManager);
+	const foreignOwnerMessage = describeForeignOwner(readHelmOwnership(live), context, releaseManager);
+	const predict = context.evaluate({
 		...object,
 		desired,
 		live,
 		managers,
-		ours,
+		releaseManager,
 	});
-	const allFolded = [...folded, ...marks.folded];
-	const isRefused = marks.changes.length === 0 && foreign === null && isHeldByOthers(allFolded, managers, ours);
+	const allIgnored = [...folded, ...ownership.folded];
+	const mayConflict = ownership.changes.length === 0 && foreignOwnerMessage === null && isOwnedByOtherManager(allIgnored, managers, releaseManager);
 	return {
-		...namesOf(object),
-		...blank,
-		state: stateOf(marks.changes, foreign),
-		why: foreign,
-		changes: marks.changes.map(change => ({...change, blame: blameByConflicts(conflicts, managers, change.path) ?? blameOf(managers, change.path, ours), next: judge(change)})),
-		folded: allFolded,
+		...pickResourceIdentity(object),
+		...emptyDriftFields,
+		state: getDriftState(ownership.changes, foreignOwnerMessage),
+		why: foreignOwnerMessage,
+		changes: ownership.changes.map(change => ({...change, blame: findOwnerInConflicts(conflicts, managers, change.path) ?? findFieldOwner(managers, change.path, releaseManager), next: predict(change)})),
+		folded: allIgnored,
 		extras,
-		warnings: [...warnings, ...marks.warnings, ...isRefused ? refusedWarnings(judge(whole('changed'))) : [], ...answer?.kind === 'local' ? [answer.warning] : []],
-		method: answer?.kind === 'applied' ? 'server' : 'local',
+		warnings: [...warnings, ...ownership.warnings, ...mayConflict ? createApplyFailureWarnings(predict(createResourceDifference('changed'))) : [], ...result?.kind === 'local' ? [result.warning] : []],
+		method: result?.kind === 'applied' ? 'server' : 'local',
 		document: object.document,
 		live,
 	};
 }
 
 /** Returns the stored resource with the metadata that Helm adds on apply. */
-export const desiredFor = (object: ManifestObject, {release, namespace}: Pick<Ground, 'release' | 'namespace'>): JsonValue => desiredOf(object.document.value, {release, namespace, namespaced: object.namespace !== null});
+export const toDesiredObject = (object: ManifestObject, {release, namespace}: Pick<DriftCheckContext, 'release' | 'namespace'>): JsonValue => buildDesiredObject(object.document.value, {release, namespace, namespaced: object.namespace !== null});
 
 /** Compares a stored resource with the result of reading it from the cluster. */
-export function compareOne(object: ManifestObject, answer: Result<LiveAnswer>, ground: Ground): ObjectDrift {
-	if (!answer.ok) {
-		return unknownObject(object, answer.problem.message);
+export function compareStoredResource(object: ManifestObject, result: Result<ResourceLookup>, context: DriftCheckContext): ObjectDrift {
+	if (!result.ok) {
+		return reportUnknownResource(object, result.problem.message);
 	}
 
-	const desired = desiredFor(object, ground);
-	switch (answer.value.found) {
+	const desired = toDesiredObject(object, context);
+	switch (result.value.found) {
 		case 'here': {
-			return presentObject(object, desired, answer.value.value, ground);
+			return compareExistingResource(object, desired, result.value.value, context);
 		}
 
 		case 'absent': {
-			return missingObject(object, desired, ground);
+			return reportMissingResource(object, desired, context);
 		}
 
 		case 'unseen': {
-			return unknownObject(object, `Cannot tell whether it is missing: the input has no ${object.kind} resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`);
+			return reportUnknownResource(object, `Cannot tell whether it is missing: the input has no ${object.kind} resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`);
 		}
 	}
 }
 
-export const unlistedObject = (object: Unlisted, ground: Ground): ObjectDrift => oneSidedObject(object, {
+export const reportUnlistedResource = (object: UnlistedResource, context: DriftCheckContext): ObjectDrift => reportUnmatchedResource(object, {
 	state: 'unlisted',
 	why: 'The resource has this release\'s ownership metadata but is not in the manifest.',
 	change: 'extra',
 	desired: null,
 	live: object.live,
 	document: null,
-}, ground);
+}, context);

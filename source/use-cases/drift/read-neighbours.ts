@@ -1,25 +1,25 @@
 import {managedByLabel} from '../../core/drift/desired.ts';
-import type {Surroundings} from '../../core/drift/fold.ts';
-import {marksOf} from '../../core/drift/marks.ts';
-import {groupOf, isNamespaced} from '../../core/manifest/address.ts';
-import {objectAt, textAt} from '../../core/object/api-value.ts';
+import type {DriftClusterContext} from '../../core/drift/fold.ts';
+import {readHelmOwnership} from '../../core/drift/marks.ts';
+import {getApiGroup, isNamespaced} from '../../core/manifest/address.ts';
+import {getObjectField, getStringField} from '../../core/object/api-value.ts';
 import {isMapping} from '../../core/record/json-kinds.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster, Discovery} from '../../ports/cluster.ts';
-import {unreadFor, type Unread} from '../unread.ts';
-import type {KindName} from './read-stored.ts';
+import {toVerbatimReadFailure, type ReadFailure} from '../unread.ts';
+import type {ApiVersionKind} from './read-stored.ts';
 
-export type Neighbours = {
-	readonly surroundings: Surroundings;
+export type DriftRelatedResources = {
+	readonly clusterContext: DriftClusterContext;
 	/** Resources that have this release's ownership metadata. */
 	readonly marked: readonly JsonValue[];
-	readonly unread: readonly Unread[];
+	readonly readErrors: readonly ReadFailure[];
 };
 
-type Where = {readonly cluster: Cluster; readonly discovery: Discovery | null; readonly release: string; readonly namespace: string};
+type RelatedResourceScope = {readonly cluster: Cluster; readonly discovery: Discovery | null; readonly release: string; readonly namespace: string};
 
 /** Always searched, because the release record that listed an orphaned resource may have been pruned. */
-export const usualKinds: readonly KindName[] = [
+export const commonChartKinds: readonly ApiVersionKind[] = [
 	...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'PersistentVolumeClaim'].map(kind => ({apiVersion: 'v1', kind})),
 	...['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({apiVersion: 'apps/v1', kind})),
 	...['Job', 'CronJob'].map(kind => ({apiVersion: 'batch/v1', kind})),
@@ -30,15 +30,15 @@ export const usualKinds: readonly KindName[] = [
 ];
 
 /** Keeps the first entry for each group and kind, so the release's own API version takes priority. */
-const distinct = (kinds: readonly KindName[]): readonly KindName[] => new Map(kinds.toReversed().map(kind => [`${groupOf(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
+const deduplicateKinds = (kinds: readonly ApiVersionKind[]): readonly ApiVersionKind[] => new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
 
 /** Indexes HorizontalPodAutoscalers by their scale target. */
-export const autoscalersOf = (objects: readonly JsonValue[]): Surroundings => {
-	const scaled = new Map(objects.filter(object => isMapping(object)).map(object => {
-		const target = objectAt(objectAt(object, 'spec'), 'scaleTargetRef');
-		return [`${textAt(target, 'kind') ?? ''}/${textAt(target, 'name') ?? ''}`, `HorizontalPodAutoscaler ${textAt(objectAt(object, 'metadata'), 'name') ?? ''}`] as const;
+export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterContext => {
+	const autoscalersByTarget = new Map(objects.filter(object => isMapping(object)).map(object => {
+		const target = getObjectField(getObjectField(object, 'spec'), 'scaleTargetRef');
+		return [`${getStringField(target, 'kind') ?? ''}/${getStringField(target, 'name') ?? ''}`, `HorizontalPodAutoscaler ${getStringField(getObjectField(object, 'metadata'), 'name') ?? ''}`] as const;
 	}));
-	return {scaledByAutoscaler: (kind, name) => scaled.get(`${kind}/${name}`) ?? null};
+	return {scaledByAutoscaler: (kind, name) => autoscalersByTarget.get(`${kind}/${name}`) ?? null};
 };
 
 /**
@@ -47,11 +47,11 @@ export const autoscalersOf = (objects: readonly JsonValue[]): Surroundings => {
  * Cluster-scoped kinds are listed cluster-wide. Failed requests are reported with the missing permission, except for
  * kinds that the backend does not have.
  */
-export const readNeighbours = async ({cluster, discovery, release, namespace}: Where, stored: readonly KindName[], signal: AbortSignal): Promise<Neighbours> => {
+export const readDriftRelatedResources = async ({cluster, discovery, release, namespace}: RelatedResourceScope, storedKinds: readonly ApiVersionKind[], signal: AbortSignal): Promise<DriftRelatedResources> => {
 	const served = discovery?.kinds ?? null;
-	const isServed = ({apiVersion, kind}: KindName): boolean => served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
-	const unread: Unread[] = [];
-	const list = async ({apiVersion, kind}: KindName, labelSelector: string | null): Promise<readonly JsonValue[]> => {
+	const isServed = ({apiVersion, kind}: ApiVersionKind): boolean => served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
+	const readErrors: ReadFailure[] = [];
+	const list = async ({apiVersion, kind}: ApiVersionKind, labelSelector: string | null): Promise<readonly JsonValue[]> => {
 		const found = await cluster.list({
 			apiVersion,
 			kind,
@@ -65,23 +65,23 @@ export const readNeighbours = async ({cluster, discovery, release, namespace}: W
 		}
 
 		if (found.problem.code !== 'not-found') {
-			unread.push(unreadFor(kind, `list ${kind}`, found.problem));
+			readErrors.push(toVerbatimReadFailure(kind, `list ${kind}`, found.problem));
 		}
 
 		return [];
 	};
 
-	const kinds = distinct([...stored, ...usualKinds].filter(kind => isServed(kind)));
-	const [autoscalers, ...marked] = await Promise.all([
+	const kinds = deduplicateKinds([...storedKinds, ...commonChartKinds].filter(kind => isServed(kind)));
+	const [autoscalers, ...helmManaged] = await Promise.all([
 		list({apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'}, null),
 		...kinds.map(async kind => list(kind, `${managedByLabel}=Helm`)),
 	]);
 	return {
-		surroundings: autoscalersOf(autoscalers ?? []),
-		marked: marked.flat().filter(object => {
-			const marks = marksOf(object);
-			return marks.release === release && marks.namespace === namespace;
+		clusterContext: indexAutoscalers(autoscalers ?? []),
+		marked: helmManaged.flat().filter(object => {
+			const ownership = readHelmOwnership(object);
+			return ownership.release === release && ownership.namespace === namespace;
 		}),
-		unread,
+		readErrors,
 	};
 };

@@ -1,12 +1,12 @@
-import {readByHelm} from '../../core/ledger/believed.ts';
+import {getRevisionsVisibleToHelm} from '../../core/ledger/believed.ts';
 import type {History} from '../../core/ledger/types.ts';
 import type {KindScope} from '../../core/manifest/address.ts';
-import {knownKinds} from '../../core/manifest/declared-kinds.ts';
-import {namedKinds} from '../../core/manifest/named-kinds.ts';
-import {manifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
+import {listKnownKinds} from '../../core/manifest/declared-kinds.ts';
+import {scanManifestKinds} from '../../core/manifest/named-kinds.ts';
+import {resolveManifestObjects, type ManifestObject} from '../../core/manifest/objects.ts';
 import type {ManifestDocument} from '../../core/manifest/types.ts';
 import type {Release} from '../../core/record/types.ts';
-import type {Look} from '../look.ts';
+import type {CachedSession} from '../look.ts';
 import {readHookDocuments} from '../read-documents.ts';
 
 /** A revision's resources and hooks. `faulty` lists the documents that could not be parsed. */
@@ -16,18 +16,18 @@ type StoredManifest = {
 	readonly hooks: readonly ManifestObject[];
 };
 
-export type KindName = {readonly apiVersion: string; readonly kind: string};
+export type ApiVersionKind = {readonly apiVersion: string; readonly kind: string};
 
 /** `served` lists the kinds from API discovery, or is null if discovery is unavailable. */
-export type Ground = {readonly namespace: string; readonly served: readonly KindScope[] | null};
+export type ManifestScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
 
-export const readStored = async ({documents: read}: Pick<Look, 'documents'>, release: Release, {namespace, served}: Ground, signal: AbortSignal): Promise<StoredManifest> => {
+export const readStoredManifest = async ({documents: read}: Pick<CachedSession, 'documents'>, release: Release, {namespace, served}: ManifestScope, signal: AbortSignal): Promise<StoredManifest> => {
 	const documents = await read(release.manifest, signal);
 	const hooks = await readHookDocuments(release.hooks, signal, read);
 	return {
-		objects: manifestObjects(documents, namespace, served),
+		objects: resolveManifestObjects(documents, namespace, served),
 		faulty: documents.filter(({content}) => content === 'faulty'),
-		hooks: manifestObjects(hooks, namespace, knownKinds(documents, served)),
+		hooks: resolveManifestObjects(hooks, namespace, listKnownKinds(documents, served)),
 	};
 };
 
@@ -37,12 +37,12 @@ export const readStored = async ({documents: read}: Pick<Look, 'documents'>, rel
  *
  * Fully parsing a long history takes seconds, so only the `apiVersion` and `kind` lines of distinct manifests are read.
  */
-export const kindsEverStored = async (history: History): Promise<readonly KindName[]> => {
-	const kinds = new Map<string, KindName>();
-	const releases = readByHelm(history).map(({record}) => record.decoded?.release ?? null).filter(release => release !== null);
-	const texts = new Set(releases.flatMap(({manifest, hooks}) => [manifest, ...hooks.map(hook => hook.manifest)]));
-	for (const manifest of texts) {
-		for (const kind of namedKinds(manifest)) {
+export const listKindsInHistory = async (history: History): Promise<readonly ApiVersionKind[]> => {
+	const kinds = new Map<string, ApiVersionKind>();
+	const releases = getRevisionsVisibleToHelm(history).map(({record}) => record.decoded?.release ?? null).filter(release => release !== null);
+	const manifests = new Set(releases.flatMap(({manifest, hooks}) => [manifest, ...hooks.map(hook => hook.manifest)]));
+	for (const manifest of manifests) {
+		for (const kind of scanManifestKinds(manifest)) {
 			kinds.set(`${kind.apiVersion} ${kind.kind}`, kind);
 		}
 	}

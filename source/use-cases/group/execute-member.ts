@@ -3,10 +3,10 @@ import type {GroupAction, GroupMember} from '../../core/group/types.ts';
 import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import type {Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import type {Step} from '../../ports/step.ts';
+import type {TaskUpdate} from '../../ports/step.ts';
 
 /** `last` is the latest partial outcome, kept because an error result does not include one. */
-type MemberEnd = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
+type MemberExecutionResult = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
 
 /**
  * Runs one release's plan with its own verification, backup and journal entries.
@@ -14,17 +14,17 @@ type MemberEnd = {readonly result: Result<HelmOutcome>; readonly last: HelmOutco
  * changed.
  * @yields Progress and partial outcomes.
  */
-export async function * executeMember(session: Session, action: GroupAction, {plan}: GroupMember, stop: AbortSignal): AsyncGenerator<Step<HelmOutcome>, MemberEnd, void> {
+export async function * executeMember(session: Session, action: GroupAction, {plan}: GroupMember, stopSignal: AbortSignal): AsyncGenerator<TaskUpdate<HelmOutcome>, MemberExecutionResult, void> {
 	const interruption = new AbortController();
-	let last: HelmOutcome | null = null;
+	let lastOutcome: HelmOutcome | null = null;
 	const onStop = (): void => {
-		if (last === null || last.phase === 'watch') {
+		if (lastOutcome === null || lastOutcome.phase === 'watch') {
 			interruption.abort();
 		}
 	};
 
-	stop.addEventListener('abort', onStop);
-	if (stop.aborted) {
+	stopSignal.addEventListener('abort', onStop);
+	if (stopSignal.aborted) {
 		onStop();
 	}
 
@@ -33,12 +33,12 @@ export async function * executeMember(session: Session, action: GroupAction, {pl
 		for (;;) {
 			const step = await steps.next();
 			if (step.done) {
-				return {result: step.value, last: step.value.ok ? step.value.value : last};
+				return {result: step.value, last: step.value.ok ? step.value.value : lastOutcome};
 			}
 
 			if (step.value.kind === 'partial') {
-				last = step.value.value;
-				if (stop.aborted) {
+				lastOutcome = step.value.value;
+				if (stopSignal.aborted) {
 					onStop();
 				}
 			}
@@ -46,6 +46,6 @@ export async function * executeMember(session: Session, action: GroupAction, {pl
 			yield step.value;
 		}
 	} finally {
-		stop.removeEventListener('abort', onStop);
+		stopSignal.removeEventListener('abort', onStop);
 	}
 }

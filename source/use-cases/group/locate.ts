@@ -2,9 +2,9 @@ import type {History, ReleaseReference} from '../../core/ledger/types.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
 import {loadHistory} from '../load-history.ts';
-import {inside, type Progress} from '../progress.ts';
+import {forwardProgress, type ProgressStep} from '../progress.ts';
 
-export type GroupRequest = {
+export type GroupMemberRequest = {
 	/** Null means the current namespace. */
 	readonly namespace: string | null;
 	readonly name: string;
@@ -12,7 +12,7 @@ export type GroupRequest = {
 	readonly to: number | null;
 };
 
-export type Located = {
+export type ResolvedGroupMember = {
 	/** `NAMESPACE/NAME`. */
 	readonly release: string;
 	readonly reference: ReleaseReference;
@@ -31,33 +31,33 @@ export type Located = {
  * uninstalled it.
  * Errors: `usage` for a duplicate release, and read errors.
  */
-export async function * locateAll(session: Session, requests: readonly GroupRequest[], named: boolean, signal: AbortSignal): AsyncGenerator<Progress, Result<readonly Located[]>, void> {
-	const found: Located[] = [];
+export async function * resolveGroupMembers(session: Session, requests: readonly GroupMemberRequest[], isExplicit: boolean, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<readonly ResolvedGroupMember[]>, void> {
+	const members: ResolvedGroupMember[] = [];
 	for (const request of requests) {
-		const loaded = yield * inside(loadHistory(session, request, signal));
+		const loaded = yield * forwardProgress(loadHistory(session, request, signal));
 		if (!loaded.ok && loaded.problem.code !== 'not-found') {
 			return loaded;
 		}
 
-		const namespace = (loaded.ok ? loaded.value.history.release.namespace : null) ?? request.namespace ?? session.place.namespace;
+		const namespace = (loaded.ok ? loaded.value.history.release.namespace : null) ?? request.namespace ?? session.location.namespace;
 		const {name, to} = request;
 		const history = loaded.ok ? loaded.value.history : null;
-		const one: Located = {
+		const member: ResolvedGroupMember = {
 			release: `${namespace}/${name}`,
 			reference: history?.release ?? {namespace, name, revision: null, driver: session.driver ?? 'secret'},
 			namespace,
 			name,
 			to,
-			named,
+			named: isExplicit,
 			history,
 			missing: loaded.ok ? null : loaded,
 		};
-		if (found.some(({release}) => release === one.release)) {
-			return fail('usage', `Release ${one.release} is specified more than once.`, 'Remove the duplicate argument.');
+		if (members.some(({release}) => release === member.release)) {
+			return fail('usage', `Release ${member.release} is specified more than once.`, 'Remove the duplicate argument.');
 		}
 
-		found.push(one);
+		members.push(member);
 	}
 
-	return ok(found);
+	return ok(members);
 }

@@ -1,26 +1,26 @@
 import type {ActionRequest} from '../../actions/action.ts';
 import {getAction, getGroupSupport, planAction} from '../../actions/registry.ts';
-import {alreadyAt, alreadyGone, chosenBefore} from '../../core/group/already.ts';
-import type {PastRun} from '../../core/group/past-run.ts';
+import {getRollbackSkipReason, getUninstallSkipReason, getPreviousRollbackTarget} from '../../core/group/already.ts';
+import type {PreviousGroupRun} from '../../core/group/past-run.ts';
 import type {GroupMember} from '../../core/group/types.ts';
-import type {StopReason} from '../../core/plan/types.ts';
+import type {PlanBlocker} from '../../core/plan/types.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import {inside, type Progress} from '../progress.ts';
-import type {Located} from './locate.ts';
+import {forwardProgress, type ProgressStep} from '../progress.ts';
+import type {ResolvedGroupMember} from './locate.ts';
 
-type MemberInput = {
+type MemberPlanInput = {
 	readonly request: ActionRequest;
 	/** Blocker codes that the user acknowledged for this release. */
 	readonly acknowledge: readonly string[];
 	/** All releases of the group. */
-	readonly alongside: readonly string[];
-	readonly past: PastRun | null;
+	readonly groupMembers: readonly string[];
+	readonly past: PreviousGroupRun | null;
 };
 
-type Rehearsed = Pick<GroupMember, 'from' | 'to' | 'skip' | 'plan' | 'reasons'>;
+type MemberPlanResult = Pick<GroupMember, 'from' | 'to' | 'skip' | 'plan' | 'reasons'>;
 
-const skipped = (from: number | null, to: number | null, skip: string): Rehearsed => ({
+const createSkippedMember = (from: number | null, to: number | null, skip: string): MemberPlanResult => ({
 	from,
 	to,
 	skip,
@@ -28,7 +28,7 @@ const skipped = (from: number | null, to: number | null, skip: string): Rehearse
 	reasons: [],
 });
 
-const unplanned = (message: string): StopReason => ({
+const createMissingTargetBlocker = (message: string): PlanBlocker => ({
 	code: 'target-missing',
 	message,
 	object: null,
@@ -36,22 +36,22 @@ const unplanned = (message: string): StopReason => ({
 	acknowledged: false,
 });
 
-const named = (release: string, progress: Progress): Progress => ({...progress, what: `${release}: ${progress.what}`});
+const prefixProgressWithRelease = (release: string, progress: ProgressStep): ProgressStep => ({...progress, what: `${release}: ${progress.what}`});
 
 /**
  * Plans one release of a group, or returns the reason to skip it. A release with no recommended revision gets a blocker
  * rather than an error, so that it is reported together with the other releases.
  */
-export async function * rehearseMember(session: Session, located: Located, input: MemberInput, signal: AbortSignal): AsyncGenerator<Progress, Result<Rehearsed>, void> {
-	const {release, history, missing, namespace, name} = located;
-	const {request, acknowledge, alongside} = input;
+export async function * planGroupMember(session: Session, member: ResolvedGroupMember, input: MemberPlanInput, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<MemberPlanResult>, void> {
+	const {release, history, missing, namespace, name} = member;
+	const {request, acknowledge, groupMembers: groupReleases} = input;
 	const group = getGroupSupport(request.kind);
 	const hasRevision = getAction(request.kind).target === 'revision';
-	const past = input.past?.members.get(release) ?? null;
+	const previousRun = input.past?.members.get(release) ?? null;
 	if (history === null || group.removesRelease) {
-		const gone = past === null ? null : alreadyGone(history, past, input.past!.began);
-		if (gone !== null) {
-			return ok(skipped(past!.from, null, gone));
+		const uninstallSkipReason = previousRun === null ? null : getUninstallSkipReason(history, previousRun, input.past!.began);
+		if (uninstallSkipReason !== null) {
+			return ok(createSkippedMember(previousRun!.from, null, uninstallSkipReason));
 		}
 	}
 
@@ -60,21 +60,21 @@ export async function * rehearseMember(session: Session, located: Located, input
 	}
 
 	// The history cannot show that such an action is done, so a resumed group relies on the journal.
-	if (!hasRevision && !group.removesRelease && past?.ended === 'succeeded') {
-		return ok(skipped(past.from, null, `it was ${group.verb.past} by the run that began at ${input.past!.began}`));
+	if (!hasRevision && !group.removesRelease && previousRun?.ended === 'succeeded') {
+		return ok(createSkippedMember(previousRun.from, null, `it was ${group.verb.past} by the run that began at ${input.past!.began}`));
 	}
 
-	const to = hasRevision ? located.to ?? (past === null ? null : chosenBefore(history, past)) : null;
-	const there = to === null ? null : alreadyAt(history, to);
-	if (there !== null) {
-		return ok(skipped(history.believed.last, to, there));
+	const to = hasRevision ? member.to ?? (previousRun === null ? null : getPreviousRollbackTarget(history, previousRun)) : null;
+	const rollbackSkipReason = to === null ? null : getRollbackSkipReason(history, to);
+	if (rollbackSkipReason !== null) {
+		return ok(createSkippedMember(history.believed.last, to, rollbackSkipReason));
 	}
 
-	const steps = inside(planAction(session, group.forMember(request, {to, alongside}), {namespace, name, acknowledge}, signal));
+	const steps = forwardProgress(planAction(session, group.forMember(request, {to, groupMembers: groupReleases}), {namespace, name, acknowledge}, signal));
 	for (;;) {
 		const step = await steps.next();
 		if (!step.done) {
-			yield named(release, step.value);
+			yield prefixProgressWithRelease(release, step.value);
 			continue;
 		}
 
@@ -89,14 +89,14 @@ export async function * rehearseMember(session: Session, located: Located, input
 			});
 		}
 
-		const {problem} = step.value;
-		return problem.code === 'plan-stopped'
+		const {problem: error} = step.value;
+		return error.code === 'plan-stopped'
 			? ok({
 				from: history.believed.last,
 				to,
 				skip: null,
 				plan: null,
-				reasons: [unplanned([problem.message, problem.hint].filter(text => text !== null).join(' '))],
+				reasons: [createMissingTargetBlocker([error.message, error.hint].filter(text => text !== null).join(' '))],
 			})
 			: step.value;
 	}

@@ -1,38 +1,38 @@
-import {readWarnings} from '../../core/health/events.ts';
-import type {Neighbours} from '../../core/health/judge-object.ts';
+import {parseWarningEvents} from '../../core/health/events.ts';
+import type {NamespaceHealthInputs} from '../../core/health/judge-object.ts';
 import {isApiObject, type ApiObject} from '../../core/object/api-value.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
-import type {Step} from '../../ports/step.ts';
-import {inParallel} from '../in-parallel.ts';
-import {unreadBecause, type Unread} from '../unread.ts';
-import {mostEvents, type NeighbourQuery, type Part} from './neighbour-queries.ts';
+import type {TaskUpdate} from '../../ports/step.ts';
+import {mapConcurrently} from '../in-parallel.ts';
+import {toReadFailure, type ReadFailure} from '../unread.ts';
+import {maxEventsPerNamespace, type RelatedResourceQuery, type RelatedResourceType} from './neighbour-queries.ts';
 
-const atOnce = 4;
+const maxConcurrentLists = 4;
 
-type Listed = {readonly asked: NeighbourQuery; readonly result: Result<readonly JsonValue[]>};
+type RelatedListResponse = {readonly asked: RelatedResourceQuery; readonly result: Result<readonly JsonValue[]>};
 
 /** The related resources by namespace, and the errors from reading them. */
-export type ReadNeighbours = {
-	readonly of: (namespace: string | null) => Neighbours;
-	readonly unread: readonly Unread[];
+export type RelatedResourcesResult = {
+	readonly of: (namespace: string | null) => NamespaceHealthInputs;
+	readonly readErrors: readonly ReadFailure[];
 };
 
 /** Retries events as `events.k8s.io/v1`, because a folder may contain them in that format. */
-const list = async (cluster: Cluster, asked: NeighbourQuery, signal: AbortSignal): Promise<Listed> => {
-	const ask = async (apiVersion: string): Promise<Listed['result']> => cluster.list({...asked.query, apiVersion}, signal);
-	const result = await ask(asked.query.apiVersion);
-	const isElsewhere = asked.part === 'events' && !result.ok && result.problem.code === 'not-found';
-	return {asked, result: isElsewhere ? await ask('events.k8s.io/v1') : result};
+const listRelatedResources = async (cluster: Cluster, request: RelatedResourceQuery, signal: AbortSignal): Promise<RelatedListResponse> => {
+	const listVersion = async (apiVersion: string): Promise<RelatedListResponse['result']> => cluster.list({...request.query, apiVersion}, signal);
+	const result = await listVersion(request.query.apiVersion);
+	const shouldTryEventsApi = request.part === 'events' && !result.ok && result.problem.code === 'not-found';
+	return {asked: request, result: shouldTryEventsApi ? await listVersion('events.k8s.io/v1') : result};
 };
 
-const unreadOf = ({asked: {part, title, verb}, result}: Listed): readonly Unread[] => {
+const toListReadErrors = ({asked: {part: resourceType, title, verb}, result}: RelatedListResponse): readonly ReadFailure[] => {
 	if (!result.ok) {
-		return [unreadBecause(title, verb, result.problem)];
+		return [toReadFailure(title, verb, result.problem)];
 	}
 
-	return part === 'events' && result.value.length >= mostEvents ? [{what: `${title}: only the first ${mostEvents} were read`, verb: null}] : [];
+	return resourceType === 'events' && result.value.length >= maxEventsPerNamespace ? [{what: `${title}: only the first ${maxEventsPerNamespace} were read`, verb: null}] : [];
 };
 
 /**
@@ -40,10 +40,10 @@ const unreadOf = ({asked: {part, title, verb}, result}: Listed): readonly Unread
  *
  * Errors: `interrupted`.
  */
-export async function * readNeighbours(cluster: Cluster, queries: readonly NeighbourQuery[], now: number, signal: AbortSignal): AsyncGenerator<Step<never>, Result<ReadNeighbours>, void> {
-	const reading = inParallel(queries, atOnce, async asked => list(cluster, asked, signal), () => signal.aborted);
+export async function * readHealthRelatedResources(cluster: Cluster, queries: readonly RelatedResourceQuery[], now: number, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<RelatedResourcesResult>, void> {
+	const requests = mapConcurrently(queries, maxConcurrentLists, async request => listRelatedResources(cluster, request, signal), () => signal.aborted);
 	for (;;) {
-		const step = await reading.next();
+		const step = await requests.next();
 		if (!step.done) {
 			yield {kind: 'progress', what: 'reading pods and events', done: step.value, total: queries.length};
 			continue;
@@ -53,21 +53,21 @@ export async function * readNeighbours(cluster: Cluster, queries: readonly Neigh
 			return fail('interrupted', 'Reading pods and events was interrupted.');
 		}
 
-		const listed = step.value.filter(answer => answer !== null);
-		const found = (part: Part, namespace: string | null): readonly ApiObject[] | null => {
-			const answer = listed.find(({asked}) => asked.part === part && asked.namespace === namespace);
-			return answer?.result.ok === true ? answer.result.value.filter(object => isApiObject(object)) : null;
+		const responses = step.value.filter(response => response !== null);
+		const getItems = (resourceType: RelatedResourceType, namespace: string | null): readonly ApiObject[] | null => {
+			const response = responses.find(({asked: request}) => request.part === resourceType && request.namespace === namespace);
+			return response?.result.ok === true ? response.result.value.filter(object => isApiObject(object)) : null;
 		};
 
 		return ok({
 			of: namespace => ({
-				pods: namespace === null ? [] : found('pods', namespace),
-				between: [...found('replicaSets', namespace) ?? [], ...found('jobs', namespace) ?? []],
-				warnings: readWarnings((found('events', namespace) ?? []) as readonly JsonValue[]),
-				classes: found('classes', null),
+				pods: namespace === null ? [] : getItems('pods', namespace),
+				between: [...getItems('replicaSets', namespace) ?? [], ...getItems('jobs', namespace) ?? []],
+				warnings: parseWarningEvents((getItems('events', namespace) ?? []) as readonly JsonValue[]),
+				classes: getItems('classes', null),
 				now,
 			}),
-			unread: listed.flatMap(answer => unreadOf(answer)),
+			readErrors: responses.flatMap(response => toListReadErrors(response)),
 		});
 	}
 }

@@ -1,45 +1,45 @@
-import {movedRecords} from '../../core/plan/moved.ts';
+import {diffPinnedRecords} from '../../core/plan/moved.ts';
 import type {HelmOutcome} from '../../core/plan/outcome.ts';
 import {pinRecords} from '../../core/plan/plan-frame.ts';
 import type {Plan} from '../../core/plan/types.ts';
 import {ok, type Result} from '../../core/problem/problem.ts';
 import type {Session} from '../../ports/session.ts';
-import {declare} from '../acting/declare.ts';
-import {holdToPlan} from '../acting/hold-to-plan.ts';
-import {saveRecords} from '../acting/save-records.ts';
-import {moved} from '../acting/verify.ts';
-import {problemDetails, writeJournal} from '../acting/write-journal.ts';
+import {recordActionStart} from '../acting/declare.ts';
+import {revalidatePlan} from '../acting/hold-to-plan.ts';
+import {backUpRelease} from '../acting/save-records.ts';
+import {failStalePlan} from '../acting/verify.ts';
+import {formatErrorDetails, writeJournal} from '../acting/write-journal.ts';
 import {loadHistory} from '../load-history.ts';
-import {inside} from '../progress.ts';
-import {seeBefore} from '../report/see-before.ts';
-import type {HelmAct, Moves} from './moves.ts';
+import {forwardProgress} from '../progress.ts';
+import {capturePriorDiagnosis} from '../report/see-before.ts';
+import type {HelmExecution, HelmRunSteps} from './moves.ts';
 
 /**
  * Verifies that the plan is current, records it in the journal and backs up the release records.
  * Errors: `moved`, `state-unwritable` and read errors.
  */
-export async function * prepare<P extends Plan>(session: Session, act: HelmAct<P>, signal: AbortSignal): Moves<P, Result<HelmOutcome<P>>> {
-	const {plan} = act;
-	const seen = yield * seeBefore(session, plan, signal);
-	const held = yield * holdToPlan(act, signal);
-	if (!held.ok) {
-		return held;
+export async function * prepareHelmRun<P extends Plan>(session: Session, execution: HelmExecution<P>, signal: AbortSignal): HelmRunSteps<P, Result<HelmOutcome<P>>> {
+	const {plan} = execution;
+	const priorDiagnosis = yield * capturePriorDiagnosis(session, plan, signal);
+	const verified = yield * revalidatePlan(execution, signal);
+	if (!verified.ok) {
+		return verified;
 	}
 
-	const loaded = yield * inside(loadHistory(session, {namespace: plan.release.namespace, name: plan.release.name}, signal));
+	const loaded = yield * forwardProgress(loadHistory(session, {namespace: plan.release.namespace, name: plan.release.name}, signal));
 	if (!loaded.ok) {
 		return loaded;
 	}
 
 	const {history} = loaded.value;
-	const changes = movedRecords(plan.records, pinRecords(history));
+	const changes = diffPinnedRecords(plan.records, pinRecords(history));
 	if (changes.length > 0) {
-		return moved(changes);
+		return failStalePlan(changes);
 	}
 
-	const declared = await declare(session, plan);
-	if (!declared.ok) {
-		return declared;
+	const journaledPlan = await recordActionStart(session, plan);
+	if (!journaledPlan.ok) {
+		return journaledPlan;
 	}
 
 	const outcome: HelmOutcome<P> = {
@@ -60,9 +60,9 @@ export async function * prepare<P extends Plan>(session: Session, act: HelmAct<P
 		facts: [],
 	};
 	yield {kind: 'partial', value: outcome};
-	const saved = yield * saveRecords(session, plan, {history, seen}, signal);
+	const saved = yield * backUpRelease(session, plan, {history, seen: priorDiagnosis}, signal);
 	if (!saved.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: saved.problem.code, details: problemDetails(saved.problem)});
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: saved.problem.code, details: formatErrorDetails(saved.problem)});
 		return saved;
 	}
 

@@ -1,22 +1,22 @@
-import {groupOf} from '../../core/manifest/address.ts';
-import {recordResource} from '../../core/object/record-resource.ts';
-import type {DeniedRight, RollbackFacts} from '../../core/plan/facts.ts';
-import type {Cluster, RightQuestion, ServedKind} from '../../ports/cluster.ts';
+import {getApiGroup} from '../../core/manifest/address.ts';
+import {getStorageResource} from '../../core/object/record-resource.ts';
+import type {DeniedRollbackPermission, RollbackFacts} from '../../core/plan/facts.ts';
+import type {Cluster, PermissionQuery, ServedKind} from '../../ports/cluster.ts';
 
 /** A manifest or hook resource that Helm will create or delete. */
-export type Touched = {readonly address: string; readonly apiVersion: string; readonly kind: string; readonly verb: 'create' | 'delete'};
+export type ResourceOperation = {readonly address: string; readonly apiVersion: string; readonly kind: string; readonly verb: 'create' | 'delete'};
 
 /** The operations that Helm will perform on resources and on the release records in `namespace`. */
-type Run = {
-	readonly objects: readonly Touched[];
-	readonly records: ReadonlyArray<DeniedRight['verb']>;
+type HelmOperations = {
+	readonly objects: readonly ResourceOperation[];
+	readonly records: ReadonlyArray<DeniedRollbackPermission['verb']>;
 	readonly driver: RollbackFacts['release']['driver'];
 	readonly namespace: string;
 };
 
-type Question = DeniedRight & {readonly right: RightQuestion};
+type HelmAccessCheck = DeniedRollbackPermission & {readonly right: PermissionQuery};
 
-const onObject = ({address, apiVersion, kind, verb}: Touched, served: readonly ServedKind[]): readonly Question[] => {
+const buildResourceAccessChecks = ({address, apiVersion, kind, verb}: ResourceOperation, served: readonly ServedKind[]): readonly HelmAccessCheck[] => {
 	const found = served.find(entry => entry.apiVersion === apiVersion && entry.kind === kind);
 	return found === undefined
 		? []
@@ -25,20 +25,20 @@ const onObject = ({address, apiVersion, kind, verb}: Touched, served: readonly S
 			address,
 			right: {
 				verb,
-				group: groupOf(apiVersion),
+				group: getApiGroup(apiVersion),
 				resource: found.plural,
 				namespace: found.namespaced ? address.split('/').at(-2) ?? '' : null,
 			},
 		}];
 };
 
-const onRecords = ({records, driver, namespace}: Run): readonly Question[] => records.map(verb => ({
+const buildRecordAccessChecks = ({records, driver, namespace}: HelmOperations): readonly HelmAccessCheck[] => records.map(verb => ({
 	verb,
 	address: null,
 	right: {
 		verb,
 		group: '',
-		resource: recordResource(driver),
+		resource: getStorageResource(driver),
 		namespace,
 	},
 }));
@@ -47,15 +47,15 @@ const onRecords = ({records, driver, namespace}: Run): readonly Question[] => re
  * Returns the RBAC permissions that Helm needs and the user lacks. Each is checked once. A failed access review does
  * not count as a denial.
  */
-export const readDenied = async (cluster: Cluster, run: Run, served: RollbackFacts['served'], signal: AbortSignal): Promise<readonly DeniedRight[]> => {
+export const findMissingHelmPermissions = async (cluster: Cluster, operations: HelmOperations, served: RollbackFacts['served'], signal: AbortSignal): Promise<readonly DeniedRollbackPermission[]> => {
 	const kinds = served.known ? served.value.kinds as readonly ServedKind[] : [];
-	const questions = [...onRecords(run), ...run.objects.flatMap(object => onObject(object, kinds))];
-	const rights = new Map(questions.map(({right}) => [JSON.stringify(right), right]));
-	const answers = await cluster.may(rights.values().toArray(), signal);
-	if (!answers.ok) {
+	const checks = [...buildRecordAccessChecks(operations), ...operations.objects.flatMap(object => buildResourceAccessChecks(object, kinds))];
+	const permissions = new Map(checks.map(({right: permission}) => [JSON.stringify(permission), permission]));
+	const reviews = await cluster.checkAccess(permissions.values().toArray(), signal);
+	if (!reviews.ok) {
 		return [];
 	}
 
-	const denied = new Set(rights.keys().filter((_, index) => answers.value[index] === false));
-	return questions.filter(({right}) => denied.has(JSON.stringify(right))).map(({verb, address}) => ({verb, address}));
+	const denied = new Set(permissions.keys().filter((_, index) => reviews.value[index] === false));
+	return checks.filter(({right: permission}) => denied.has(JSON.stringify(permission))).map(({verb, address}) => ({verb, address}));
 };

@@ -4,10 +4,10 @@ import type {HelmExit, HelmRunner} from '../../ports/helm-runner.ts';
 /** A line of Helm output or a timer tick. */
 type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind: 'tick'};
 
-type Ticking = {
+type HelmStreamOptions = {
 	readonly helm: HelmRunner;
 	readonly arguments_: readonly string[];
-	/** Resolves when the next tick is due. Called repeatedly until `isOver` returns true. */
+	/** Resolves when the next tick is due. Called repeatedly until `shouldStopTicking` returns true. */
 	readonly wait: () => Promise<void>;
 	readonly isOver: () => boolean;
 };
@@ -16,14 +16,14 @@ type Ticking = {
  * Runs Helm and interleaves its output with timer ticks, so that the caller can poll the release records while Helm is
  * silent.
  */
-export async function * runHelm({helm, arguments_, wait, isOver}: Ticking, signal: AbortSignal): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
+export async function * streamHelmEvents({helm, arguments_, wait, isOver: shouldStopTicking}: HelmStreamOptions, signal: AbortSignal): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
 	const run = helm.run(arguments_, signal);
 	let next = run.next();
 	let tick: Promise<'tick'> | null = null;
 	let ended = false;
 	try {
 		for (;;) {
-			if (tick === null && !isOver()) {
+			if (tick === null && !shouldStopTicking()) {
 				tick = (async () => {
 					await wait();
 					return 'tick' as const;

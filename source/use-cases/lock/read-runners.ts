@@ -1,29 +1,29 @@
-import {lastRevision} from '../../core/ledger/believed.ts';
+import {getLastRevision} from '../../core/ledger/believed.ts';
 import {isPending} from '../../core/ledger/status.ts';
-import {millisecondsOf} from '../../core/ledger/times.ts';
+import {parseTimestamp} from '../../core/ledger/times.ts';
 import type {History} from '../../core/ledger/types.ts';
-import {lastWriter} from '../../core/ledger/writers.ts';
-import {findRunners, type SoughtClient} from '../../core/lock/find-runners.ts';
-import {usualNamespaces} from '../../core/lock/runner-kinds.ts';
-import type {Runners} from '../../core/lock/types.ts';
-import {known, notAsked, type Known} from '../../core/problem/known.ts';
-import {ok, type Problem, type Result} from '../../core/problem/problem.ts';
+import {getLastFieldManager} from '../../core/ledger/writers.ts';
+import {findRunners, type HelmClientQuery} from '../../core/lock/find-runners.ts';
+import {commonRunnerNamespaces} from '../../core/lock/runner-kinds.ts';
+import type {RunnerSearchResult} from '../../core/lock/types.ts';
+import {toKnown, notRequested, type MaybeKnown} from '../../core/problem/known.ts';
+import {ok, type AppError, type Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import {counted} from '../../core/text/plural.ts';
+import {formatCount} from '../../core/text/plural.ts';
 import type {Cluster} from '../../ports/cluster.ts';
-import type {Steps} from '../../ports/step.ts';
-import {inParallel} from '../in-parallel.ts';
-import type {Look} from '../look.ts';
+import type {AsyncTask} from '../../ports/step.ts';
+import {mapConcurrently} from '../in-parallel.ts';
+import type {CachedSession} from '../look.ts';
 
-const atOnce = 6;
+const maxConcurrentPodLists = 6;
 
 /** Pods beyond this limit are reported as not checked. */
-const mostPods = 500;
+const maxRunnerPodsPerNamespace = 500;
 
-type Listed = {readonly namespace: string; readonly result: Result<readonly JsonValue[]>};
+type NamespacePodList = {readonly namespace: string; readonly result: Result<readonly JsonValue[]>};
 
 /** The release's own namespace is listed without a limit, so that the health check can share the cached response. */
-const listPods = async (cluster: Cluster, {namespace, isOwn}: {readonly namespace: string; readonly isOwn: boolean}, signal: AbortSignal): Promise<Listed> => ({
+const listRunnerCandidates = async (cluster: Cluster, {namespace, isOwn: isReleaseNamespace}: {readonly namespace: string; readonly isOwn: boolean}, signal: AbortSignal): Promise<NamespacePodList> => ({
 	namespace,
 	result: await cluster.list({
 		apiVersion: 'v1',
@@ -31,31 +31,31 @@ const listPods = async (cluster: Cluster, {namespace, isOwn}: {readonly namespac
 		namespace,
 		labelSelector: null,
 		fieldSelector: null,
-		limit: isOwn ? null : mostPods,
+		limit: isReleaseNamespace ? null : maxRunnerPodsPerNamespace,
 	}, signal),
 });
 
-const problemsOf = (listed: readonly Listed[], fits: (problem: Problem) => boolean): readonly string[] => listed
-	.flatMap(({namespace, result}) => !result.ok && fits(result.problem) ? [namespace] : []);
+const listFailedNamespaces = (listed: readonly NamespacePodList[], matches: (error: AppError) => boolean): readonly string[] => listed
+	.flatMap(({namespace, result}) => !result.ok && matches(result.problem) ? [namespace] : []);
 
-const places = (namespaces: readonly string[]): string => namespaces.length === 1 ? `namespace ${namespaces[0]!}` : `${counted(namespaces.length, 'namespace')} where Helm clients commonly run`;
+const formatRunnerNamespaces = (namespaces: readonly string[]): string => namespaces.length === 1 ? `namespace ${namespaces[0]!}` : `${formatCount(namespaces.length, 'namespace')} where Helm clients commonly run`;
 
-const runnersOf = (listed: readonly Listed[], sought: SoughtClient): Known<Runners> => {
+const summarizeRunnerSearch = (listed: readonly NamespacePodList[], criteria: HelmClientQuery): MaybeKnown<RunnerSearchResult> => {
 	const read = listed.flatMap(({namespace, result}) => result.ok ? [{namespace, pods: result.value}] : []);
-	const refused = problemsOf(listed, ({code}) => code === 'forbidden');
-	const silent = problemsOf(listed, ({code}) => code !== 'forbidden' && code !== 'not-found');
+	const forbidden = listFailedNamespaces(listed, ({code}) => code === 'forbidden');
+	const failed = listFailedNamespaces(listed, ({code}) => code !== 'forbidden' && code !== 'not-found');
 	if (read.length === 0) {
-		return refused.length > 0 ? {known: false, why: 'forbidden', verb: 'list pods'} : (silent.length > 0 ? {known: false, why: 'failed'} : notAsked);
+		return forbidden.length > 0 ? {known: false, why: 'forbidden', verb: 'list pods'} : (failed.length > 0 ? {known: false, why: 'failed'} : notRequested);
 	}
 
-	const crowded = read.filter(({namespace, pods}) => namespace !== sought.namespace && pods.length >= mostPods).map(({namespace}) => namespace);
-	return known({
-		found: read.flatMap(({pods}) => findRunners(pods, sought)),
-		looked: read.map(({namespace}) => namespace),
-		unread: [
-			...(refused.length === 0 ? [] : [{what: `possible Helm client pods in ${places(refused)}`, verb: 'list pods'}]),
-			...(silent.length === 0 ? [] : [{what: `possible Helm client pods in ${places(silent)}: the API server did not respond`, verb: null}]),
-			...(crowded.length === 0 ? [] : [{what: `pods beyond the first ${mostPods} in ${places(crowded)}`, verb: null}]),
+	const truncated = read.filter(({namespace, pods}) => namespace !== criteria.namespace && pods.length >= maxRunnerPodsPerNamespace).map(({namespace}) => namespace);
+	return toKnown({
+		found: read.flatMap(({pods}) => findRunners(pods, criteria)),
+		searched: read.map(({namespace}) => namespace),
+		readErrors: [
+			...(forbidden.length === 0 ? [] : [{what: `possible Helm client pods in ${formatRunnerNamespaces(forbidden)}`, verb: 'list pods'}]),
+			...(failed.length === 0 ? [] : [{what: `possible Helm client pods in ${formatRunnerNamespaces(failed)}: the API server did not respond`, verb: null}]),
+			...(truncated.length === 0 ? [] : [{what: `pods beyond the first ${maxRunnerPodsPerNamespace} in ${formatRunnerNamespaces(truncated)}`, verb: null}]),
 		],
 	});
 };
@@ -65,26 +65,26 @@ const runnersOf = (listed: readonly Listed[], sought: SoughtClient): Known<Runne
  * lock. Skipped unless the latest revision is pending.
  * A missing namespace counts as empty. A denied list is reported with the required permission.
  */
-export async function * readRunners({cluster, place}: Pick<Look, 'cluster' | 'place'>, history: History, signal: AbortSignal): Steps<Known<Runners>> {
-	const last = lastRevision(history);
+export async function * readRunners({cluster, location}: Pick<CachedSession, 'cluster' | 'location'>, history: History, signal: AbortSignal): AsyncTask<MaybeKnown<RunnerSearchResult>> {
+	const last = getLastRevision(history);
 	if (cluster === null || last === null || !isPending(last.status)) {
-		return ok(notAsked);
+		return ok(notRequested);
 	}
 
 	const {object} = last.record;
-	const namespace = history.release.namespace ?? place.namespace;
-	const reading = inParallel([...new Set([namespace, ...usualNamespaces])], atOnce, async name => listPods(cluster, {namespace: name, isOwn: name === namespace}, signal), () => signal.aborted);
+	const namespace = history.release.namespace ?? location.namespace;
+	const reads = mapConcurrently([...new Set([namespace, ...commonRunnerNamespaces])], maxConcurrentPodLists, async name => listRunnerCandidates(cluster, {namespace: name, isOwn: name === namespace}, signal), () => signal.aborted);
 	for (;;) {
-		const step = await reading.next();
+		const step = await reads.next();
 		if (!step.done) {
 			yield {
-				kind: 'progress', what: 'searching for Helm client pods', done: step.value, total: usualNamespaces.length + 1,
+				kind: 'progress', what: 'searching for Helm client pods', done: step.value, total: commonRunnerNamespaces.length + 1,
 			};
 			continue;
 		}
 
-		return ok(runnersOf(step.value.filter(listed => listed !== null), {
-			release: history.release.name, namespace, since: millisecondsOf(object.createdAt), writer: lastWriter(object)?.manager ?? null,
+		return ok(summarizeRunnerSearch(step.value.filter(listed => listed !== null), {
+			release: history.release.name, namespace, since: parseTimestamp(object.createdAt), writer: getLastFieldManager(object)?.manager ?? null,
 		}));
 	}
 }

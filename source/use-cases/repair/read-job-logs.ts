@@ -1,19 +1,19 @@
-import {objectsAt} from '../../core/health/read.ts';
+import {getObjectList} from '../../core/health/read.ts';
 import type {ObjectName} from '../../core/manifest/address.ts';
-import {isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
+import {isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 
-type LogSize = {readonly lines: number; readonly bytes: number};
+type LogTailLimits = {readonly lines: number; readonly bytes: number};
 
 type JobLog = {readonly pod: string; readonly container: string; readonly text: string};
 
 /** The logs of a Job's pods, with a flag that is set if the pods or any log could not be read. */
-type JobLogs = {readonly logs: readonly JobLog[]; readonly unread: boolean};
+type JobLogs = {readonly logs: readonly JobLog[]; readonly isUnreadable: boolean};
 
-const containersOf = (pod: JsonValue): readonly string[] => {
-	const spec = isApiObject(pod) ? objectAt(pod, 'spec') : {};
-	return [...objectsAt(spec, 'initContainers'), ...objectsAt(spec, 'containers')].flatMap(container => textAt(container, 'name') ?? []);
+const listPodContainerNames = (pod: JsonValue): readonly string[] => {
+	const spec = isApiObject(pod) ? getObjectField(pod, 'spec') : {};
+	return [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')].flatMap(container => getStringField(container, 'name') ?? []);
 };
 
 /**
@@ -22,29 +22,29 @@ const containersOf = (pod: JsonValue): readonly string[] => {
  * Selects pods by `job-name`, which the Job controller still sets alongside the prefixed label added in Kubernetes
  * 1.27.
  */
-export const readJobLogs = async (cluster: Pick<Cluster, 'list' | 'log'>, {namespace, name}: ObjectName, {lines, bytes}: LogSize, signal: AbortSignal): Promise<JobLogs> => {
+export const readJobLogs = async (cluster: Pick<Cluster, 'list' | 'log'>, {namespace, name}: ObjectName, {lines, bytes}: LogTailLimits, signal: AbortSignal): Promise<JobLogs> => {
 	const pods = await cluster.list({
 		apiVersion: 'v1', kind: 'Pod', namespace, labelSelector: `job-name=${name}`, fieldSelector: null, limit: null,
 	}, signal);
 	if (!pods.ok) {
-		return {logs: [], unread: pods.problem.code !== 'not-found'};
+		return {logs: [], isUnreadable: pods.problem.code !== 'not-found'};
 	}
 
 	const logs: JobLog[] = [];
-	let unread = false;
+	let hasReadError = false;
 	for (const pod of pods.value) {
-		const podName = isApiObject(pod) ? textAt(objectAt(pod, 'metadata'), 'name') ?? '' : '';
-		for (const container of containersOf(pod)) {
+		const podName = isApiObject(pod) ? getStringField(getObjectField(pod, 'metadata'), 'name') ?? '' : '';
+		for (const container of listPodContainerNames(pod)) {
 			const read = await cluster.log({
 				namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes,
 			}, signal);
 			if (!read.ok) {
-				unread = true;
+				hasReadError = true;
 			} else if (read.value !== null && read.value.length > 0) {
 				logs.push({pod: podName, container, text: `${read.value.join('\n')}\n`});
 			}
 		}
 	}
 
-	return {logs, unread};
+	return {logs, isUnreadable: hasReadError};
 };

@@ -1,25 +1,25 @@
-import {readHistory} from '../../core/ledger/read-history.ts';
+import {buildHistory} from '../../core/ledger/read-history.ts';
 import type {History} from '../../core/ledger/types.ts';
-import {readSaved} from '../../core/plan/undo/saved-records.ts';
+import {parseBackup} from '../../core/plan/undo/saved-records.ts';
 import {fail, ok} from '../../core/problem/problem.ts';
-import {actsOf, type Act} from '../../core/report/acts.ts';
-import {commandsOf, isMutation, leftToDo, reportedRevisions, type Report, type ReportedAct} from '../../core/report/report.ts';
-import {readSeen, seenFile, seenOf, type Seen} from '../../core/report/seen.ts';
+import {buildAuditEntries, type AuditEntry} from '../../core/report/acts.ts';
+import {listExecutedCommands, isMutation, listFollowUpTasks, toReportedRevisions, type IncidentReport, type ReportedAction} from '../../core/report/report.ts';
+import {parseSavedDiagnosis, diagnosisFileName, toSavedDiagnosis, type SavedDiagnosis} from '../../core/report/seen.ts';
 import {triage} from '../../core/runbook/triage.ts';
-import {utc} from '../../core/text/times.ts';
+import {formatUtcTime} from '../../core/text/times.ts';
 import type {Session} from '../../ports/session.ts';
-import type {Steps} from '../../ports/step.ts';
-import {decodeSaved} from '../decode-saved.ts';
+import type {AsyncTask} from '../../ports/step.ts';
+import {decodeBackupRecords} from '../decode-saved.ts';
 import type {ReleaseQuery} from '../find-release.ts';
-import {doing, inside} from '../progress.ts';
-import {readOwnEntries} from '../read-own-entries.ts';
-import {nothingRecorded, readFacts} from '../triage-release.ts';
+import {createProgressStep, forwardProgress} from '../progress.ts';
+import {readReleaseJournal} from '../read-own-entries.ts';
+import {createEmptyHistory, collectReleaseFacts} from '../triage-release.ts';
 
 /** Older actions are only counted. */
-const newestActs = 10;
+const maxReportedActions = 10;
 
 /** The state reported for a release that exists only in the journal and backups. */
-const notInstalled: Omit<Seen, 'time'> = {
+const notInstalledDiagnosis: Omit<SavedDiagnosis, 'time'> = {
 	verdict: 'none',
 	findings: [],
 	recommended: null,
@@ -27,16 +27,16 @@ const notInstalled: Omit<Seen, 'time'> = {
 };
 
 /** Reads the diagnosis and history saved in an action's backup, and registers their secrets with the redactor. */
-const readBefore = async (session: Session, history: History, {backupId}: Act): Promise<Pick<ReportedAct, 'seen' | 'before'>> => {
+const readStateBeforeAction = async (session: Session, history: History, {backupId}: AuditEntry): Promise<Pick<ReportedAction, 'seen' | 'before'>> => {
 	const read = backupId === null ? null : await session.files.readBackup(backupId);
 	if (backupId === null || read?.ok !== true) {
 		return {seen: null, before: null};
 	}
 
-	const saved = readSaved(backupId, read.value);
+	const saved = parseBackup(backupId, read.value);
 	return {
-		seen: readSeen(read.value.find(({name}) => name === seenFile)?.content ?? ''),
-		before: saved.ok ? reportedRevisions(readHistory(history.release, decodeSaved(session, saved.value))) : null,
+		seen: parseSavedDiagnosis(read.value.find(({name}) => name === diagnosisFileName)?.content ?? ''),
+		before: saved.ok ? toReportedRevisions(buildHistory(history.release, decodeBackupRecords(session, saved.value))) : null,
 	};
 };
 
@@ -44,42 +44,42 @@ const readBefore = async (session: Session, history: History, {backupId}: Act): 
  * Builds an incident report from the current release, the local journal and backups. It covers the diagnosis before
  * each action, the commands run, the history before and after, and follow-up work.
  */
-export async function * reportRelease(session: Session, query: ReleaseQuery, signal: AbortSignal): Steps<Report> {
-	const read = yield * inside(readFacts(session, {...query, live: true}, signal));
+export async function * createReleaseReport(session: Session, query: ReleaseQuery, signal: AbortSignal): AsyncTask<IncidentReport> {
+	const read = yield * forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal));
 	if (!read.ok && read.problem.code !== 'not-found') {
 		return read;
 	}
 
-	const {history} = read.ok ? read.value : nothingRecorded(session, query);
-	const entries = await readOwnEntries(session, history.release);
+	const {history} = read.ok ? read.value : createEmptyHistory(session, query);
+	const entries = await readReleaseJournal(session, history.release);
 	if (!entries.ok) {
 		return entries;
 	}
 
-	const all = actsOf(entries.value).filter(act => isMutation(act));
-	if (!read.ok && all.length === 0) {
+	const mutations = buildAuditEntries(entries.value).filter(entry => isMutation(entry));
+	if (!read.ok && mutations.length === 0) {
 		return read;
 	}
 
-	const acts: ReportedAct[] = [];
-	for (const act of all.slice(-newestActs)) {
-		yield doing('reading backups');
-		acts.push({...act, commands: commandsOf(act), ...await readBefore(session, history, act)});
+	const actions: ReportedAction[] = [];
+	for (const entry of mutations.slice(-maxReportedActions)) {
+		yield createProgressStep('reading backups');
+		actions.push({...entry, commands: listExecutedCommands(entry), ...await readStateBeforeAction(session, history, entry)});
 	}
 
 	if (signal.aborted) {
 		return fail('interrupted', 'The report was interrupted.');
 	}
 
-	const time = utc(session.clock.now());
-	const now = read.ok ? seenOf(triage(read.value.facts), time) : {...notInstalled, time};
+	const time = formatUtcTime(session.clock.now());
+	const currentDiagnosis = read.ok ? toSavedDiagnosis(triage(read.value.facts), time) : {...notInstalledDiagnosis, time};
 	return ok({
 		release: history.release,
-		cluster: {context: session.place.context, server: session.place.server},
-		acts,
-		older: all.length - acts.length,
-		now,
-		after: reportedRevisions(history),
-		left: leftToDo(now, read.ok ? read.value.facts.owners : [], acts),
+		cluster: {context: session.location.context, server: session.location.server},
+		acts: actions,
+		older: mutations.length - actions.length,
+		now: currentDiagnosis,
+		after: toReportedRevisions(history),
+		left: listFollowUpTasks(currentDiagnosis, read.ok ? read.value.facts.owners : [], actions),
 	});
 }

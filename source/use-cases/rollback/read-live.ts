@@ -1,28 +1,28 @@
 import type {ObjectName} from '../../core/manifest/address.ts';
-import {known, notAsked, unreadable, type Known} from '../../core/problem/known.ts';
+import {toKnown, notRequested, toUnknown, type MaybeKnown} from '../../core/problem/known.ts';
 import type {Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
 import type {Redactor} from '../../core/redact/redactor.ts';
-import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
+import type {Cluster, ResourceLookup} from '../../ports/cluster.ts';
 
-type Addressed = ObjectName & {readonly address: string};
+type AddressedResource = ObjectName & {readonly address: string};
 
-const asKnown = (answer: Result<LiveAnswer>, {kind}: Addressed): Known<JsonValue> => {
-	if (!answer.ok) {
-		return unreadable(answer.problem, `get ${kind}`);
+const toKnownResource = (response: Result<ResourceLookup>, {kind}: AddressedResource): MaybeKnown<JsonValue> => {
+	if (!response.ok) {
+		return toUnknown(response.problem, `get ${kind}`);
 	}
 
-	switch (answer.value.found) {
+	switch (response.value.found) {
 		case 'here': {
-			return known(answer.value.value);
+			return toKnown(response.value.value);
 		}
 
 		case 'absent': {
-			return known(null);
+			return toKnown(null);
 		}
 
 		case 'unseen': {
-			return notAsked;
+			return notRequested;
 		}
 	}
 };
@@ -31,9 +31,9 @@ const asKnown = (answer: Result<LiveAnswer>, {kind}: Addressed): Known<JsonValue
  * Reads live resources, keyed by address, and registers their secrets with the redactor. A resource that cannot be read
  * is unknown, never absent.
  */
-export const readLive = async (objects: readonly Addressed[], cluster: Cluster, redactor: Redactor, signal: AbortSignal): Promise<ReadonlyMap<string, Known<JsonValue>>> => {
-	const answers = await cluster.read(objects, signal);
-	const live = new Map(objects.map((object, index) => [object.address, asKnown(answers[index]!, object)] as const));
+export const readResourcesByAddress = async (objects: readonly AddressedResource[], cluster: Cluster, redactor: Redactor, signal: AbortSignal): Promise<ReadonlyMap<string, MaybeKnown<JsonValue>>> => {
+	const responses = await cluster.read(objects, signal);
+	const live = new Map(objects.map((object, index) => [object.address, toKnownResource(responses[index]!, object)] as const));
 	for (const found of live.values()) {
 		if (found.known && found.value !== null) {
 			redactor.learnJson(found.value);

@@ -1,33 +1,33 @@
-import type {TriedWrite} from '../../core/plan/rehearsal/tried.ts';
+import type {DryRunResult} from '../../core/plan/rehearsal/tried.ts';
 import type {PlannedObject} from '../../core/plan/types.ts';
 import type {Result} from '../../core/problem/problem.ts';
-import type {ApplyAnswer, Cluster} from '../../ports/cluster.ts';
-import {inParallel} from '../in-parallel.ts';
-import type {Progress} from '../progress.ts';
+import type {DryRunApplyResult, Cluster} from '../../ports/cluster.ts';
+import {mapConcurrently} from '../in-parallel.ts';
+import type {ProgressStep} from '../progress.ts';
 
-const limit = 12;
+const maxConcurrentDryRuns = 12;
 
 /** A resource to dry-run, including the metadata that Helm adds. */
-type Attempt = Pick<PlannedObject, 'address' | 'wanted'>;
+type DryRunTarget = Pick<PlannedObject, 'address' | 'wanted'>;
 
-const answerOf = (answer: Result<ApplyAnswer>, conflicts: Extract<TriedWrite, {kind: 'applied'}>['conflicts']): TriedWrite => {
-	if (!answer.ok) {
-		return {kind: 'not-tried', why: answer.problem.message};
+const toDryRunResult = (result: Result<DryRunApplyResult>, conflicts: Extract<DryRunResult, {kind: 'applied'}>['conflicts']): DryRunResult => {
+	if (!result.ok) {
+		return {kind: 'not-tried', why: result.problem.message};
 	}
 
-	const said = answer.value;
-	switch (said.kind) {
+	const response = result.value;
+	switch (response.kind) {
 		case 'applied': {
-			return {kind: 'applied', value: said.value, conflicts};
+			return {kind: 'applied', value: response.value, conflicts};
 		}
 
 		case 'conflict': {
 			// A forced apply should never conflict, so this response is inconclusive.
-			return {kind: 'not-tried', why: said.message};
+			return {kind: 'not-tried', why: response.message};
 		}
 
 		case 'refused': {
-			return said.code === 'dry-run-forbidden' ? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${said.message}`} : said;
+			return response.code === 'dry-run-forbidden' ? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${response.message}`} : response;
 		}
 	}
 };
@@ -36,26 +36,26 @@ const answerOf = (answer: Result<ApplyAnswer>, conflicts: Extract<TriedWrite, {k
  * Applies without force to find conflicts. If there are any, retries with force to get the merged result and see
  * whether the server accepts it.
  */
-const tryOne = async (cluster: Cluster, {wanted}: Attempt, signal: AbortSignal): Promise<TriedWrite> => {
-	const plain = await cluster.dryRunApply({object: wanted, force: false, manager: 'helm'}, signal);
-	return plain.ok && plain.value.kind === 'conflict'
-		? answerOf(await cluster.dryRunApply({object: wanted, force: true, manager: 'helm'}, signal), plain.value.conflicts)
-		: answerOf(plain, []);
+const dryRunResource = async (cluster: Cluster, {wanted: desired}: DryRunTarget, signal: AbortSignal): Promise<DryRunResult> => {
+	const unforced = await cluster.dryRunApply({object: desired, force: false, manager: 'helm'}, signal);
+	return unforced.ok && unforced.value.kind === 'conflict'
+		? toDryRunResult(await cluster.dryRunApply({object: desired, force: true, manager: 'helm'}, signal), unforced.value.conflicts)
+		: toDryRunResult(unforced, []);
 };
 
 /** Runs a server-side dry run for each resource. Without an API server, as in a dump, every result is `not-tried`. */
-export async function * tryWrites(cluster: Cluster, attempts: readonly Attempt[], signal: AbortSignal): AsyncGenerator<Progress, ReadonlyMap<string, TriedWrite>, void> {
-	const work = inParallel(attempts, limit, async attempt => tryOne(cluster, attempt, signal), () => signal.aborted);
+export async function * dryRunResources(cluster: Cluster, targets: readonly DryRunTarget[], signal: AbortSignal): AsyncGenerator<ProgressStep, ReadonlyMap<string, DryRunResult>, void> {
+	const dryRuns = mapConcurrently(targets, maxConcurrentDryRuns, async target => dryRunResource(cluster, target, signal), () => signal.aborted);
 	for (;;) {
-		const step = await work.next();
+		const step = await dryRuns.next();
 		if (!step.done) {
-			yield {kind: 'progress', what: 'running server-side dry runs', done: step.value, total: attempts.length};
+			yield {kind: 'progress', what: 'running server-side dry runs', done: step.value, total: targets.length};
 			continue;
 		}
 
-		return new Map(attempts.flatMap(({address}, index) => {
-			const answer = step.value[index];
-			return answer === null || answer === undefined ? [] : [[address, answer] as const];
+		return new Map(targets.flatMap(({address}, index) => {
+			const result = step.value[index];
+			return result === null || result === undefined ? [] : [[address, result] as const];
 		}));
 	}
 }

@@ -1,20 +1,20 @@
 import type {ObjectName} from '../../core/manifest/address.ts';
-import {liveObjectOf} from '../../core/object/live-object.ts';
-import {leavingOf} from '../../core/ownership/owner-of.ts';
-import type {LeftObject} from '../../core/plan/outcome.ts';
+import {parseLiveObjectMetadata} from '../../core/object/live-object.ts';
+import {getPendingDeletion} from '../../core/ownership/owner-of.ts';
+import type {RemainingResource} from '../../core/plan/outcome.ts';
 import type {PlannedObject} from '../../core/plan/types.ts';
-import {isAwaited} from '../../core/plan/uninstall/judge.ts';
+import {shouldWaitForDeletion} from '../../core/plan/uninstall/judge.ts';
 import type {UninstallOutcome, UninstallPlan} from '../../core/plan/uninstall/types.ts';
 import type {Cluster} from '../../ports/cluster.ts';
 import type {Session} from '../../ports/session.ts';
-import type {Moves} from '../helm-run/moves.ts';
+import type {HelmRunSteps} from '../helm-run/moves.ts';
 
 /** Pods typically take 30 seconds to terminate, and the resources they use are deleted after that. */
-const lookSeconds = 60;
+const deletionTimeoutSeconds = 60;
 
-const pause = 2;
+const deletionPollIntervalSeconds = 2;
 
-const nameOf = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
+const parsePlannedResourceName = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
 	const parts = address.split('/');
 	return {
 		apiVersion,
@@ -28,21 +28,21 @@ const nameOf = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
  * A recreated resource (different UID) counts as deleted. An unreadable one counts as remaining, because its deletion
  * is unconfirmed.
  */
-const look = async (cluster: Cluster, objects: readonly PlannedObject[], signal: AbortSignal): Promise<readonly LeftObject[]> => {
-	const answers = await cluster.read(objects.map(object => nameOf(object)), signal);
-	return objects.flatMap((object, index): LeftObject[] => {
-		const answer = answers[index];
-		if (answer?.ok !== true) {
-			return answer?.problem.code === 'not-found' ? [] : [{address: object.address, deletedAt: null, finalizers: []}];
+const findRemainingResources = async (cluster: Cluster, objects: readonly PlannedObject[], signal: AbortSignal): Promise<readonly RemainingResource[]> => {
+	const responses = await cluster.read(objects.map(object => parsePlannedResourceName(object)), signal);
+	return objects.flatMap((object, index): RemainingResource[] => {
+		const response = responses[index];
+		if (response?.ok !== true) {
+			return response?.problem.code === 'not-found' ? [] : [{address: object.address, deletedAt: null, finalizers: []}];
 		}
 
-		const live = answer.value.found === 'here' ? answer.value.value : null;
-		if (live === null || (object.uid !== null && liveObjectOf(live)?.uid !== object.uid)) {
+		const live = response.value.found === 'here' ? response.value.value : null;
+		if (live === null || (object.uid !== null && parseLiveObjectMetadata(live)?.uid !== object.uid)) {
 			return [];
 		}
 
-		const leaving = leavingOf(live);
-		return [{address: object.address, deletedAt: leaving?.since ?? null, finalizers: leaving?.finalizers ?? []}];
+		const deletion = getPendingDeletion(live);
+		return [{address: object.address, deletedAt: deletion?.since ?? null, finalizers: deletion?.finalizers ?? []}];
 	});
 };
 
@@ -51,24 +51,24 @@ const look = async (cluster: Cluster, objects: readonly PlannedObject[], signal:
  * for resources whose stuck finalizer the user acknowledged. Aborting ends the wait but still reports the remaining
  * resources.
  */
-export async function * lookForLeft(session: Session, checked: UninstallOutcome, signal: AbortSignal): Moves<UninstallPlan, UninstallOutcome> {
+export async function * waitForResourceDeletion(session: Session, checked: UninstallOutcome, signal: AbortSignal): HelmRunSteps<UninstallPlan, UninstallOutcome> {
 	const {cluster, clock} = session;
 	const {plan, exitCode} = checked;
-	const going = plan.objects.filter(({change}) => change === 'delete');
-	if (cluster === null || going.length === 0) {
+	const deletions = plan.objects.filter(({change}) => change === 'delete');
+	if (cluster === null || deletions.length === 0) {
 		return {...checked, left: []};
 	}
 
-	const {signal: unstoppable} = new AbortController();
-	for (let passed = 0; ; passed += pause) {
-		const left = await look(cluster, going, unstoppable);
-		const isOver = exitCode !== 0 || signal.aborted || passed >= lookSeconds || !left.some(object => isAwaited(plan, object));
-		if (isOver) {
-			return {...checked, left};
+	const {signal: neverAbortedSignal} = new AbortController();
+	for (let elapsedSeconds = 0; ; elapsedSeconds += deletionPollIntervalSeconds) {
+		const remaining = await findRemainingResources(cluster, deletions, neverAbortedSignal);
+		const isDone = exitCode !== 0 || signal.aborted || elapsedSeconds >= deletionTimeoutSeconds || !remaining.some(object => shouldWaitForDeletion(plan, object));
+		if (isDone) {
+			return {...checked, left: remaining};
 		}
 
-		yield {kind: 'partial', value: {...checked, left}};
-		yield {kind: 'progress', what: 'waiting for resources to be deleted (seconds)', done: passed, total: lookSeconds};
-		await clock.sleep(pause * 1000, signal);
+		yield {kind: 'partial', value: {...checked, left: remaining}};
+		yield {kind: 'progress', what: 'waiting for resources to be deleted (seconds)', done: elapsedSeconds, total: deletionTimeoutSeconds};
+		await clock.sleep(deletionPollIntervalSeconds * 1000, signal);
 	}
 }

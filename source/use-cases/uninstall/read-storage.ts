@@ -1,75 +1,75 @@
 import type {ManifestObject} from '../../core/manifest/objects.ts';
-import {filledTextAt, isApiObject, objectAt, textAt} from '../../core/object/api-value.ts';
-import type {MadeClaim, UninstallFacts, Volume} from '../../core/plan/uninstall/facts.ts';
-import {madeClaims} from '../../core/plan/uninstall/made-claims.ts';
-import {known, unreadable, type Known} from '../../core/problem/known.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField} from '../../core/object/api-value.ts';
+import type {StatefulSetPvc, UninstallFacts, BoundVolume} from '../../core/plan/uninstall/facts.ts';
+import {findStatefulSetPvcs} from '../../core/plan/uninstall/made-claims.ts';
+import {toKnown, toUnknown, type MaybeKnown} from '../../core/problem/known.ts';
 import type {Result} from '../../core/problem/problem.ts';
 import type {JsonValue} from '../../core/record/types.ts';
-import type {Cluster, LiveAnswer} from '../../ports/cluster.ts';
+import type {Cluster, ResourceLookup} from '../../ports/cluster.ts';
 
-type Live = UninstallFacts['live'];
+type UninstallLiveResources = UninstallFacts['live'];
 
-const most = 1000;
+const maxPvcsPerNamespace = 1000;
 
 /** The PVCs created from `volumeClaimTemplates`, and their live state by address. */
-type Claims = {readonly made: Known<readonly MadeClaim[]>; readonly claims: ReadonlyMap<string, JsonValue>};
+type StatefulSetPvcLookup = {readonly made: MaybeKnown<readonly StatefulSetPvc[]>; readonly claims: ReadonlyMap<string, JsonValue>};
 
 /**
  * Finds the PVCs created by a release's StatefulSets. The result is unknown if PVCs cannot be listed in one of their
  * namespaces.
  */
-export const readMadeClaims = async (cluster: Cluster, objects: readonly ManifestObject[], live: Live, signal: AbortSignal): Promise<Claims> => {
-	const makers = objects.filter(({kind, namespace}) => kind === 'StatefulSet' && namespace !== null);
-	const made: MadeClaim[] = [];
-	const claims = new Map<string, JsonValue>();
-	for (const namespace of new Set(makers.map(maker => maker.namespace!))) {
+export const readStatefulSetPvcs = async (cluster: Cluster, objects: readonly ManifestObject[], live: UninstallLiveResources, signal: AbortSignal): Promise<StatefulSetPvcLookup> => {
+	const statefulSets = objects.filter(({kind, namespace}) => kind === 'StatefulSet' && namespace !== null);
+	const createdPvcs: StatefulSetPvc[] = [];
+	const pvcs = new Map<string, JsonValue>();
+	for (const namespace of new Set(statefulSets.map(statefulSet => statefulSet.namespace!))) {
 		const listed = await cluster.list({
 			apiVersion: 'v1',
 			kind: 'PersistentVolumeClaim',
 			namespace,
 			labelSelector: null,
 			fieldSelector: null,
-			limit: most,
+			limit: maxPvcsPerNamespace,
 		}, signal);
 		if (!listed.ok) {
-			return {made: unreadable(listed.problem, 'list persistentvolumeclaims'), claims};
+			return {made: toUnknown(listed.problem, 'list persistentvolumeclaims'), claims: pvcs};
 		}
 
-		const here = makers.filter(one => one.namespace === namespace);
-		for (const maker of here) {
-			const found = live.get(maker.address);
-			const mine = found?.known === true && found.value !== null ? madeClaims(maker, found.value, listed.value) : [];
-			made.push(...mine);
-			for (const {address} of mine) {
-				claims.set(address, listed.value.find(claim => isApiObject(claim) && textAt(objectAt(claim, 'metadata'), 'name') === address.split('/').at(-1)) ?? null);
+		const inNamespace = statefulSets.filter(candidate => candidate.namespace === namespace);
+		for (const statefulSet of inNamespace) {
+			const found = live.get(statefulSet.address);
+			const ownedPvcs = found?.known === true && found.value !== null ? findStatefulSetPvcs(statefulSet, found.value, listed.value) : [];
+			createdPvcs.push(...ownedPvcs);
+			for (const {address} of ownedPvcs) {
+				pvcs.set(address, listed.value.find(pvc => isApiObject(pvc) && getStringField(getObjectField(pvc, 'metadata'), 'name') === address.split('/').at(-1)) ?? null);
 			}
 		}
 	}
 
-	return {made: known(made), claims};
+	return {made: toKnown(createdPvcs), claims: pvcs};
 };
 
-const volumeName = (claim: JsonValue): string | null => isApiObject(claim) ? filledTextAt(objectAt(claim, 'spec'), 'volumeName') : null;
+const getBoundVolumeName = (pvc: JsonValue): string | null => isApiObject(pvc) ? getNonEmptyStringField(getObjectField(pvc, 'spec'), 'volumeName') : null;
 
-const reclaimOf = (answer: Result<LiveAnswer> | undefined): string | null => answer?.ok === true && answer.value.found === 'here' && isApiObject(answer.value.value)
-	? filledTextAt(objectAt(answer.value.value, 'spec'), 'persistentVolumeReclaimPolicy')
+const getReclaimPolicy = (response: Result<ResourceLookup> | undefined): string | null => response?.ok === true && response.value.found === 'here' && isApiObject(response.value.value)
+	? getNonEmptyStringField(getObjectField(response.value.value, 'spec'), 'persistentVolumeReclaimPolicy')
 	: null;
 
 /**
  * Reads the PersistentVolume and reclaim policy for each PVC. The volume is unknown if the PVC was unreadable, and the
  * policy is null if the volume was.
  */
-export const readVolumes = async (cluster: Cluster, claims: ReadonlyMap<string, Known<JsonValue>>, signal: AbortSignal): Promise<ReadonlyMap<string, Known<Volume | null>>> => {
-	const named = claims.entries().map(([address, claim]) => ({address, claim, volume: claim.known ? volumeName(claim.value) : null})).toArray();
-	const asked = [...new Set(named.flatMap(({volume}) => volume ?? []))];
-	const answers = await cluster.read(asked.map(name => ({
+export const readBoundVolumes = async (cluster: Cluster, pvcs: ReadonlyMap<string, MaybeKnown<JsonValue>>, signal: AbortSignal): Promise<ReadonlyMap<string, MaybeKnown<BoundVolume | null>>> => {
+	const bindings = pvcs.entries().map(([address, pvc]) => ({address, claim: pvc, volume: pvc.known ? getBoundVolumeName(pvc.value) : null})).toArray();
+	const volumeNames = [...new Set(bindings.flatMap(({volume}) => volume ?? []))];
+	const responses = await cluster.read(volumeNames.map(name => ({
 		apiVersion: 'v1',
 		kind: 'PersistentVolume',
 		namespace: null,
 		name,
 	})), signal);
-	return new Map(named.map(({address, claim, volume}) => {
-		const found: Known<Volume | null> = claim.known ? known(volume === null ? null : {name: volume, reclaim: reclaimOf(answers[asked.indexOf(volume)])}) : claim;
+	return new Map(bindings.map(({address, claim: pvc, volume}) => {
+		const found: MaybeKnown<BoundVolume | null> = pvc.known ? toKnown(volume === null ? null : {name: volume, reclaim: getReclaimPolicy(responses[volumeNames.indexOf(volume)])}) : pvc;
 		return [address, found] as const;
 	}));
 };

@@ -1,6 +1,6 @@
 import type {StoredRecord} from '../../core/object/stored-object.ts';
 import type {RecordPatch} from '../../core/plan/types.ts';
-import {changesIn} from '../../core/plan/writes/record-patch.ts';
+import {splitRecordChanges} from '../../core/plan/writes/record-patch.ts';
 import {fail, ok, type Result} from '../../core/problem/problem.ts';
 import {decodeRecord} from '../../core/record/decode-record.ts';
 import {rewriteRecord} from '../../core/record/rewrite-record.ts';
@@ -13,14 +13,14 @@ export type WriteSource = {
 };
 
 /** Applies the plan's field changes to existing records. It cannot create records. */
-export const plannedChanges = (maxBytes: number): WriteSource => ({
+export const createPatchWriteSource = (maxBytes: number): WriteSource => ({
 	contentOf(patch, record) {
 		const {release} = decodeRecord(record, {maxBytes});
 		if (release === null) {
 			return fail('moved', `${patch.object} can no longer be decoded.`, 'The record was not changed. Reload the release and try again.');
 		}
 
-		const rewritten = rewriteRecord({object: record.object, json: release.json}, changesIn(patch));
+		const rewritten = rewriteRecord({object: record.object, json: release.json}, splitRecordChanges(patch));
 		return rewritten.ok ? ok(rewritten) : fail('action-failed', `${patch.object} would be ${rewritten.bytes} bytes, which exceeds the API server's size limit.`, 'The record was not changed.');
 	},
 	saved: ({object}) => fail('action-failed', `Cannot recreate ${object}: there is no backup of it.`),

@@ -4,11 +4,11 @@ import path from 'node:path';
 import process from 'node:process';
 import {gzipSync} from 'node:zlib';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {openDirectory, type Directory} from '../../../source/adapters/directory/open.ts';
+import {openDirectory, type OpenedDump} from '../../../source/adapters/directory/open.ts';
 import {readInput} from '../../../source/adapters/node/read-input.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import {encodeRelease} from '../../../source/core/record/encode.ts';
-import type {LedgerListing} from '../../../source/ports/ledger-store.ts';
+import type {ReleaseRecordListing} from '../../../source/ports/ledger-store.ts';
 
 let folder: string;
 beforeEach(async () => {
@@ -66,7 +66,7 @@ const put = async (name: string, content: string | Uint8Array): Promise<string> 
 
 const json = (value: unknown): string => JSON.stringify(value);
 
-const opened = async (where = folder, maxFileBytes = 1_000_000): Promise<Directory> => {
+const opened = async (where = folder, maxFileBytes = 1_000_000): Promise<OpenedDump> => {
 	const directory = await openDirectory(where, {readInput, maxFileBytes, maxDecodedBytes: 1_000_000});
 	if (!directory.ok) {
 		throw new Error(directory.problem.message);
@@ -75,7 +75,7 @@ const opened = async (where = folder, maxFileBytes = 1_000_000): Promise<Directo
 	return directory.value;
 };
 
-const listed = async ({store}: Directory): Promise<LedgerListing> => {
+const listed = async ({store}: OpenedDump): Promise<ReleaseRecordListing> => {
 	const steps = store.list({namespace: null, name: null}, never);
 	for (;;) {
 		const step = await steps.next();
@@ -90,12 +90,12 @@ const listed = async ({store}: Directory): Promise<LedgerListing> => {
 };
 
 /** Writes a file and opens it alone. */
-const openedWith = async (name: string, content: string): Promise<Directory> => opened(await put(name, content));
+const openedWith = async (name: string, content: string): Promise<OpenedDump> => opened(await put(name, content));
 
 /** Opens a path, a new folder's without one, and lists it. */
-const listAll = async (where = folder): Promise<LedgerListing> => listed(await opened(where));
+const listAll = async (where = folder): Promise<ReleaseRecordListing> => listed(await opened(where));
 
-const namesOf = ({objects}: LedgerListing): readonly string[] => objects.map(({name, origin}) => `${name} ${origin ?? ''}`);
+const namesOf = ({objects}: ReleaseRecordListing): readonly string[] => objects.map(({name, origin}) => `${name} ${origin ?? ''}`);
 
 describe('a folder', () => {
 	it('is read whole, whatever its files are: Lists, many documents, one object, names without extension', async () => {
@@ -113,7 +113,7 @@ describe('a folder', () => {
 			'sh.helm.release.v1.api.v4 resources/secrets/namespaces/payments/sh.helm.release.v1.api.v4.json#1',
 			'sh.helm.release.v1.api.v5 sh.helm.release.v1.api.v5#1',
 		]);
-		expect(listing).toMatchObject({others: 1, unread: [], serverTimeIsFloor: true});
+		expect(listing).toMatchObject({others: 1, readErrors: [], serverTimeIsFloor: true});
 	});
 
 	it('gives the body of each record, from whichever file and position', async () => {
@@ -137,7 +137,7 @@ describe('a folder', () => {
 		expect(await listAll()).toMatchObject({
 			objects: [{origin: 'notes.txt#1'}],
 			others: 0,
-			unread: [],
+			readErrors: [],
 			notes: ['Skipped hidden file .hidden.yaml.', 'Skipped (no Helm records or Kubernetes objects): program, readme.'],
 		});
 	});
@@ -149,7 +149,7 @@ describe('a folder', () => {
 		await symlink('nowhere.yaml', path.join(folder, 'dangling.yaml'));
 		const listing = await listed(await opened(folder, 2000));
 		expect(listing.objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v1']);
-		const messages = listing.unread.map(({message}) => message);
+		const messages = listing.readErrors.map(({message}) => message);
 		expect(messages).toHaveLength(4);
 		expect(messages).toEqual(expect.arrayContaining([
 			expect.stringMatching(/^broken\.yaml line [12]: /v) as string,
@@ -162,7 +162,7 @@ describe('a folder', () => {
 	it('names a few of very many broken files, and counts the others', async () => {
 		await Promise.all(Array.from({length: 50}, async (_, index) => put(`template-${index}.yaml`, 'kind: {{ .Values.kind }}{\n')));
 		await put('api.json', json(secret('api', 1)));
-		const {unread} = await listAll();
+		const {readErrors: unread} = await listAll();
 		expect(unread).toHaveLength(21);
 		expect(unread.at(-1)!.message).toContain('30 more');
 	});
@@ -172,7 +172,7 @@ describe('a folder', () => {
 		await chmod(await put('closed.yaml', ''), 0);
 		await mkdir(path.join(folder, 'shut'), {mode: 0});
 		await put('api.json', json(secret('api', 1)));
-		const {unread} = await listAll();
+		const {readErrors: unread} = await listAll();
 		expect(unread.map(({message}) => message)).toEqual([expect.stringContaining('closed.yaml') as string, expect.stringContaining('shut') as string]);
 		await chmod(path.join(folder, 'shut'), 0o700);
 	});
@@ -186,7 +186,7 @@ describe('a folder', () => {
 		await symlink('loop.yaml', path.join(folder, 'loop.yaml'));
 		const listing = await listAll();
 		expect(listing.objects).toHaveLength(1);
-		expect(listing.unread.map(({message}) => message)).toEqual([expect.stringContaining('loop.yaml: its symbolic links lead in a circle') as string]);
+		expect(listing.readErrors.map(({message}) => message)).toEqual([expect.stringContaining('loop.yaml: its symbolic links lead in a circle') as string]);
 	});
 
 	it('has an object twice that stands in two files', async () => {
@@ -199,7 +199,7 @@ describe('a folder', () => {
 	it('reads a compressed dump and skips other compressed files', async () => {
 		await put('records.yaml.gz', gzipSync(json(secret('api', 1))));
 		await put('chart.tgz', gzipSync('a chart'));
-		const {objects, unread} = await listAll();
+		const {objects, readErrors: unread} = await listAll();
 		expect(objects).toMatchObject([{origin: 'records.yaml.gz#1'}]);
 		expect(unread).toEqual([]);
 	});
@@ -275,7 +275,7 @@ describe('a single file', () => {
 	it('may hold one broken record and nothing else', async () => {
 		const cut = {...secret('crm', 9) as Record<string, unknown>, data: {release: Buffer.from(payloadOf('crm', 9).slice(0, 101)).toString('base64')}};
 		const directory = await openedWith('broken.yaml', json(cut));
-		const {objects, unread} = await listed(directory);
+		const {objects, readErrors: unread} = await listed(directory);
 		expect(unread).toEqual([]);
 		const read = await directory.store.read(objects[0]!, never);
 		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({ok: false, fault: {layer: 'base64'}});
@@ -295,7 +295,7 @@ describe('a single file', () => {
 
 	it('may be compressed', async () => {
 		const dump = await put('dump.yaml.gz', gzipSync(json(secret('api', 1))));
-		const {objects, unread} = await listAll(dump);
+		const {objects, readErrors: unread} = await listAll(dump);
 		expect(objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v1']);
 		expect(unread).toEqual([]);
 	});
@@ -307,7 +307,7 @@ describe('a single file', () => {
 
 	it('may have no records, but must be readable', async () => {
 		const empty = await put('empty.yaml', '');
-		expect(await listAll(empty)).toMatchObject({objects: [], others: 0, unread: []});
+		expect(await listAll(empty)).toMatchObject({objects: [], others: 0, readErrors: []});
 		const other = await put('other.yaml', json(configMap));
 		expect(await listAll(other)).toMatchObject({objects: [], others: 1});
 		const binary = await put('binary.yaml', Buffer.alloc(100_000, 'a9f3\0\u{FF}', 'latin1'));

@@ -7,7 +7,7 @@ import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
 import {createHelmRunner, type HelmRunnerOptions} from '../../../source/adapters/helm/helm-runner.ts';
 import {locateHelm} from '../../../source/adapters/helm/locate.ts';
-import {isSupported, parseVersion} from '../../../source/adapters/helm/version.ts';
+import {isSupportedHelmVersion, parseHelmVersion} from '../../../source/adapters/helm/version.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
 import type {HelmExit} from '../../../source/ports/helm-runner.ts';
 import {modeOf} from '../mode-of.ts';
@@ -46,13 +46,13 @@ const kubeconfigs = (): string[] => readdirSync(base().outputFolder).filter(name
 
 type Run = {
 	readonly options?: HelmRunnerOptions;
-	readonly words?: readonly string[];
+	readonly label?: readonly string[];
 	readonly signal?: AbortSignal;
 	/** Called with each line as it comes. */
 	readonly seen?: (line: string) => void;
 };
 
-const run = async ({options = base(), words = [], signal = never, seen}: Run = {}): Promise<{lines: string[]; result: Result<HelmExit>}> => {
+const run = async ({options = base(), label: words = [], signal = never, seen}: Run = {}): Promise<{lines: string[]; result: Result<HelmExit>}> => {
 	const lines: string[] = [];
 	const steps = createHelmRunner(options).run(words, signal);
 	for (;;) {
@@ -158,31 +158,31 @@ describe('finding Helm', () => {
 
 describe('versions', () => {
 	it('are read in every form that Helm prints', () => {
-		expect(['v4.2.4', 'v4.2+unreleased', 'version.BuildInfo{Version:"v3.17.3", GitCommit:"e4da4", GoVersion:"go1.26.8"}', 'v10.0.0'].map(text => parseVersion(text))).toEqual([
+		expect(['v4.2.4', 'v4.2+unreleased', 'version.BuildInfo{Version:"v3.17.3", GitCommit:"e4da4", GoVersion:"go1.26.8"}', 'v10.0.0'].map(text => parseHelmVersion(text))).toEqual([
 			{version: 'v4.2.4', major: 4, minor: 2},
 			{version: 'v4.2+unreleased', major: 4, minor: 2},
 			{version: 'v3.17.3', major: 3, minor: 17},
 			{version: 'v10.0.0', major: 10, minor: 0},
 		]);
-		expect(['', 'vast', 'v4', '3.22.0'].map(text => parseVersion(text))).toEqual([null, null, null, null]);
+		expect(['', 'vast', 'v4', '3.22.0'].map(text => parseHelmVersion(text))).toEqual([null, null, null, null]);
 	});
 
 	it('are supported from 3.14 and from 4.0', () => {
-		expect(['v3.13.3', 'v3.14.0', 'v4.0.0', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text => isSupported(parseVersion(text)!))).toEqual([false, true, true, true, false, false]);
+		expect(['v3.13.3', 'v3.14.0', 'v4.0.0', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text => isSupportedHelmVersion(parseHelmVersion(text)!))).toEqual([false, true, true, true, false, false]);
 	});
 });
 
 describe('running Helm', () => {
 	it('gives its output line by line, both streams, and how it ended', async () => {
 		program(String.raw`echo one; echo two >&2; printf "three\r\nlast without end"; exit 7`);
-		const {lines, result} = await run({words: ['rollback', 'web', '3']});
+		const {lines, result} = await run({label: ['rollback', 'web', '3']});
 		expect(lines).toEqual(['one', 'two', 'three', 'last without end']);
 		expect(exitOf(result)).toMatchObject({exitCode: 7, signal: null, output: 'one\ntwo\nthree\nlast without end\n'});
 	});
 
 	it('passes arguments as they are, and exactly the environment that it was given', async () => {
 		program(String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`);
-		const {lines} = await run({words: ['rollback', '--namespace=a b', '$(id)']});
+		const {lines} = await run({label: ['rollback', '--namespace=a b', '$(id)']});
 		expect(lines).toEqual(['<rollback>', '<--namespace=a b>', '<$(id)>', expect.stringMatching(/^<--kubeconfig=/v), 'secret']);
 	});
 
@@ -244,7 +244,7 @@ describe('running Helm', () => {
 	])('ends one that ignores %s by %s, with what it started', async (ignored, signal) => {
 		program(`trap "" ${ignored}; echo ready; sh -c 'echo child $$; while :; do sleep 0.01; done'`);
 		const controller = new AbortController();
-		const {lines, result} = await run({options: {...base(), patience: 50}, signal: controller.signal, seen(line) {
+		const {lines, result} = await run({options: {...base(), signalGracePeriodMs: 50}, signal: controller.signal, seen(line) {
 			if (line.startsWith('child')) {
 				controller.abort();
 			}
@@ -333,7 +333,7 @@ for await (const line of createHelmRunner({...${options}, redact: text => text, 
 describe('the private kubeconfig', () => {
 	it('replaces the connection flags, has mode 0600 and is removed afterwards', async () => {
 		program('echo "$@"; echo "$KUBECONFIG"; ls -l "$KUBECONFIG"; cat "$KUBECONFIG"');
-		const {lines} = await run({words: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web']});
+		const {lines} = await run({label: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web']});
 		expect(lines).toEqual([`uninstall --kube-context=a --kubeconfig=${lines[1]} -- web`, expect.stringContaining(base().outputFolder), expect.stringMatching(/^-rw-{7}/v), 'kind: Config']);
 		expect(kubeconfigs()).toEqual([]);
 	});

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import type {RightQuestion} from '../../../source/ports/cluster.ts';
+import type {PermissionQuery} from '../../../source/ports/cluster.ts';
 import {failure} from '../../contracts/api-replies.ts';
 import {answerToReview, everything, type Reviews, type Rule} from '../../contracts/api-reviews.ts';
 import {serving} from './serve.ts';
@@ -7,7 +7,7 @@ import {serving} from './serve.ts';
 const never = new AbortController().signal;
 const serve = serving({});
 
-const question = (verb: string, resource: string, group = '', namespace: string | null = 'shop'): RightQuestion => ({
+const question = (verb: string, resource: string, group = '', namespace: string | null = 'shop'): PermissionQuery => ({
 	verb, group, resource, namespace,
 });
 
@@ -16,9 +16,9 @@ const rule = (verbs: readonly string[], resources: readonly string[], more: Part
 });
 
 /** The answers, and what was asked of the server. */
-const asked = async (questions: readonly RightQuestion[], {rules = [], incomplete = false, allowed = () => false}: {readonly rules?: readonly Rule[]; readonly incomplete?: boolean; readonly allowed?: Reviews['allowed']}) => {
+const asked = async (questions: readonly PermissionQuery[], {rules = [], incomplete = false, allowed = () => false}: {readonly rules?: readonly Rule[]; readonly incomplete?: boolean; readonly allowed?: Reviews['allowed']}) => {
 	const {server, cluster} = await serve({before: request => answerToReview(request, {rules: namespace => ({resourceRules: namespace === 'shop' ? rules : everything, incomplete}), allowed})});
-	const answer = await cluster.may(questions, never);
+	const answer = await cluster.checkAccess(questions, never);
 	return {
 		answers: answer.ok ? answer.value : answer.problem.code,
 		paths: server.requests.map(({path}) => path.split('/').at(-1)),
@@ -71,7 +71,7 @@ describe('rights', () => {
 
 	it('that nobody answers for are a problem', async () => {
 		const {cluster} = await serve({before: ({method}) => method === 'POST' ? failure(403, 'Forbidden', 'selfsubjectrulesreviews.authorization.k8s.io is forbidden: User "nobody" cannot create resource') : null});
-		expect(await cluster.may([question('list', 'secrets')], never)).toMatchObject({ok: false, problem: {code: 'forbidden'}});
-		expect(await cluster.may([], never)).toEqual({ok: true, value: []});
+		expect(await cluster.checkAccess([question('list', 'secrets')], never)).toMatchObject({ok: false, problem: {code: 'forbidden'}});
+		expect(await cluster.checkAccess([], never)).toEqual({ok: true, value: []});
 	});
 });

@@ -25,7 +25,7 @@ describe('which cluster it is', () => {
 	});
 
 	it('has no uid where that may not be read', async () => {
-		const {cluster} = await serve({may: () => false});
+		const {cluster} = await serve({checkAccess: () => false});
 		expect(await cluster.identity(never)).toMatchObject({ok: true, value: {uid: null}});
 	});
 
@@ -83,7 +83,7 @@ describe('what it serves', () => {
 					namespaced: false,
 				},
 			],
-			unanswered: ['metrics.k8s.io/v1beta1'],
+			unavailableGroups: ['metrics.k8s.io/v1beta1'],
 		},
 	};
 
@@ -125,7 +125,7 @@ describe('looking at an object', () => {
 			},
 			data: {secret: 'x'},
 		});
-		expect(await cluster.look({
+		expect(await cluster.getMetadata({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
 			namespace: 'shop',
@@ -150,7 +150,7 @@ describe('looking at an object', () => {
 
 	it('finds nothing for a missing object, an unknown kind or a name that none can have', async () => {
 		const {server, cluster} = await serve();
-		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> => cluster.look({
+		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> => cluster.getMetadata({
 			apiVersion,
 			kind,
 			namespace: 'shop',
@@ -166,7 +166,7 @@ describe('looking at an object', () => {
 
 	it('cannot tell about a kind whose group does not answer', async () => {
 		const {cluster} = await serve();
-		expect(await cluster.look({
+		expect(await cluster.getMetadata({
 			apiVersion: 'metrics.k8s.io/v1beta1',
 			kind: 'PodMetrics',
 			namespace: 'shop',
@@ -175,8 +175,8 @@ describe('looking at an object', () => {
 	});
 
 	it('names the right that is missing', async () => {
-		const {cluster} = await serve({may: ({resource}) => resource !== 'configmaps'});
-		expect(await cluster.look({
+		const {cluster} = await serve({checkAccess: ({resource}) => resource !== 'configmaps'});
+		expect(await cluster.getMetadata({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
 			namespace: null,
@@ -192,10 +192,10 @@ describe('looking at an object', () => {
 			namespace: null,
 			name: 'kube-system',
 		};
-		await cluster.look(target, never);
-		await cluster.look(target, never);
+		await cluster.getMetadata(target, never);
+		await cluster.getMetadata(target, never);
 		expect(server.requests.map(({path}) => path)).toEqual(['/api', '/apis', '/api/v1/namespaces/kube-system', '/api/v1/namespaces/kube-system']);
-		await cluster.look({...target, kind: 'New'}, never);
+		await cluster.getMetadata({...target, kind: 'New'}, never);
 		expect(server.requests).toHaveLength(6);
 	});
 });

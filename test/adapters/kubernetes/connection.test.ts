@@ -1,7 +1,7 @@
 import net, {type AddressInfo} from 'node:net';
 import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {Traced} from '../../../source/adapters/kubernetes/connect-options.ts';
+import type {RequestTrace} from '../../../source/adapters/kubernetes/connect-options.ts';
 import type {Connection} from '../../../source/adapters/kubernetes/connection.ts';
 import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
 import type {ApiServerOptions} from '../../contracts/api-types.ts';
@@ -56,8 +56,8 @@ describe('an answer', () => {
 			server.put({kind: 'Secret', metadata: {namespace: 'a', name: `s${index}`}, data: {x: 'ä'.repeat(4000)}});
 		}
 
-		const traced: Traced[] = [];
-		const onExchange = (exchange: Traced): void => {
+		const traced: RequestTrace[] = [];
+		const onExchange = (exchange: RequestTrace): void => {
 			traced.push(exchange);
 		};
 
@@ -129,9 +129,9 @@ describe('an answer', () => {
 
 	it('leaves a trace without headers and bodies', async () => {
 		const server = await serve();
-		const traced: Traced[] = [];
+		const traced: RequestTrace[] = [];
 		const options = {
-			onExchange(exchange: Traced) {
+			onExchange(exchange: RequestTrace) {
 				traced.push(exchange);
 			},
 		};

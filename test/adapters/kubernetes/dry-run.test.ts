@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import type {ApplyAnswer} from '../../../source/ports/cluster.ts';
+import type {DryRunApplyResult} from '../../../source/ports/cluster.ts';
 import {failure, json} from '../../contracts/api-replies.ts';
 import type {ApiReply} from '../../contracts/api-types.ts';
 import {serving} from './serve.ts';
@@ -15,7 +15,7 @@ const serve = serving({
 const object = {apiVersion: 'apps/v1', kind: 'Deployment', metadata: {name: 'api', namespace: 'shop'}, spec: {replicas: 1}};
 
 /** The answer to an apply that a server answers with this. */
-const answerTo = async (reply: ApiReply): Promise<ApplyAnswer | string> => {
+const answerTo = async (reply: ApiReply): Promise<DryRunApplyResult | string> => {
 	const {cluster} = await serve({before: ({method}) => method === 'PATCH' ? reply : null});
 	const answer = await cluster.dryRunApply({object, force: false, manager: 'helm'}, never);
 	return answer.ok ? answer.value : answer.problem.code;

@@ -2,7 +2,7 @@ import {existsSync, readFileSync} from 'node:fs';
 import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Credential} from '../../../source/adapters/kubernetes/exec-credential.ts';
-import {askExecPlugin} from '../../../source/adapters/kubernetes/exec-plugin.ts';
+import {fetchExecCredential} from '../../../source/adapters/kubernetes/exec-plugin.ts';
 import type {ExecPlugin, KubeconfigCluster} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 import type {PluginTerminal} from '../../../source/adapters/kubernetes/run-plugin.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
@@ -34,7 +34,7 @@ type Asking = {
 	readonly signal: AbortSignal;
 };
 
-const ask = async (lines: string, {plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {}): Promise<Result<Credential>> => askExecPlugin(accessTo('https://api.test:6443', cluster), {
+const ask = async (lines: string, {plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {}): Promise<Result<Credential>> => fetchExecCredential(accessTo('https://api.test:6443', cluster), {
 	apiVersion: version,
 	command: folder.script('plugin', lines),
 	args: [],

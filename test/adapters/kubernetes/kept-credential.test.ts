@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import type {Credential} from '../../../source/adapters/kubernetes/exec-credential.ts';
-import {keepCredential, type KeptCredential} from '../../../source/adapters/kubernetes/kept-credential.ts';
+import {createCredentialCache, type CredentialCache} from '../../../source/adapters/kubernetes/kept-credential.ts';
 import {fail, ok, type Result} from '../../../source/core/problem/problem.ts';
 
 const never = new AbortController().signal;
 const credential = (token: string, expires: number | null = null): Credential => ({token, certificate: null, expires});
 
-type Asked = {readonly kept: KeptCredential; readonly asked: AbortSignal[]; readonly answer: (result: Result<Credential>) => void; readonly at: (time: number) => void};
+type Asked = {readonly kept: CredentialCache; readonly asked: AbortSignal[]; readonly answer: (result: Result<Credential>) => void; readonly at: (time: number) => void};
 
 /** A kept credential whose source answers by hand. */
 const held = (): Asked => {
@@ -25,7 +25,7 @@ const held = (): Asked => {
 
 			open = [];
 		},
-		kept: keepCredential(async signal => new Promise(resolve => {
+		kept: createCredentialCache(async signal => new Promise(resolve => {
 			asked.push(signal);
 			open.push(resolve);
 		}), () => time),

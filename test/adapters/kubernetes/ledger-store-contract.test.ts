@@ -1,4 +1,4 @@
-import {createKubernetesLedgerStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
+import {createKubernetesReleaseStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
 import {startApiServer} from '../../contracts/api-server.ts';
 import {ledgerStoreContract} from '../../contracts/ledger-store.ts';
 import {reach} from './reach.ts';
@@ -11,7 +11,7 @@ ledgerStoreContract('kubernetes', async (objects, driver) => {
 
 	const connection = reach(server.url);
 	return {
-		store: createKubernetesLedgerStore(connection, {driver, namespace: 'payments'}),
+		store: createKubernetesReleaseStore(connection, {driver, namespace: 'payments'}),
 		async remove({kind, metadata}) {
 			server.remove(kind, metadata.namespace, metadata.name);
 		},

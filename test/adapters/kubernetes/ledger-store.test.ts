@@ -1,16 +1,16 @@
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Connection} from '../../../source/adapters/kubernetes/connection.ts';
-import {createKubernetesLedgerStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
-import {pageSize} from '../../../source/adapters/kubernetes/list-metadata.ts';
+import {createKubernetesReleaseStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
+import {metadataPageSize} from '../../../source/adapters/kubernetes/list-metadata.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
-import type {LedgerListing, LedgerScope} from '../../../source/ports/ledger-store.ts';
-import type {Step} from '../../../source/ports/step.ts';
+import type {ReleaseRecordListing, ReleaseRecordFilter} from '../../../source/ports/ledger-store.ts';
+import type {TaskUpdate} from '../../../source/ports/step.ts';
 import {startApiServer, type ApiServer} from '../../contracts/api-server.ts';
 import type {ApiReply, ApiServerOptions} from '../../contracts/api-types.ts';
 import {reach} from './reach.ts';
 
 const never = new AbortController().signal;
-const everything: LedgerScope = {namespace: null, name: null};
+const everything: ReleaseRecordFilter = {namespace: null, name: null};
 let server: ApiServer | null;
 let connection: Connection | null;
 
@@ -48,12 +48,12 @@ const serve = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer
 	return server;
 };
 
-type Drained = {readonly steps: ReadonlyArray<Step<LedgerListing>>; readonly result: Result<LedgerListing>};
+type Drained = {readonly steps: ReadonlyArray<TaskUpdate<ReleaseRecordListing>>; readonly result: Result<ReleaseRecordListing>};
 
 const drain = async (scope = everything, signal = never): Promise<Drained> => {
-	const store = createKubernetesLedgerStore(connection!, {driver: 'secret', namespace: 'payments'});
+	const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
 	const walk = store.list(scope, signal);
-	const steps: Array<Step<LedgerListing>> = [];
+	const steps: Array<TaskUpdate<ReleaseRecordListing>> = [];
 	for (;;) {
 		const step = await walk.next();
 		if (step.done === true) {
@@ -64,9 +64,9 @@ const drain = async (scope = everything, signal = never): Promise<Drained> => {
 	}
 };
 
-const namesOf = (listing: LedgerListing): string[] => listing.objects.map(({namespace, name, labels}) => `${namespace}/${name.replace('sh.helm.release.v1.', '')} ${labels['status']}`).toSorted();
+const namesOf = (listing: ReleaseRecordListing): string[] => listing.objects.map(({namespace, name, labels}) => `${namespace}/${name.replace('sh.helm.release.v1.', '')} ${labels['status']}`).toSorted();
 const found = ({result}: Drained): string[] => result.ok ? namesOf(result.value) : [result.problem.message];
-const partials = ({steps}: Drained): LedgerListing[] => steps.filter(step => step.kind === 'partial').map(({value}) => value);
+const partials = ({steps}: Drained): ReleaseRecordListing[] => steps.filter(step => step.kind === 'partial').map(({value}) => value);
 const selectors = (): Array<string | null> => server!.requests.map(({query}) => query.get('labelSelector'));
 
 describe('listing all records', () => {
@@ -81,8 +81,8 @@ describe('listing all records', () => {
 		expect(found(drained)).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed', 'payments/web.v1 superseded', 'shop/web.v2 failed']);
 		expect(selectors()).toEqual(['owner=helm,status!=superseded', 'owner=helm,status=superseded']);
 		expect(server!.requests.map(({path, query, headers}) => [path, query.get('limit'), headers.accept])).toEqual([
-			['/api/v1/secrets', String(pageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
-			['/api/v1/secrets', String(pageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
+			['/api/v1/secrets', String(metadataPageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
+			['/api/v1/secrets', String(metadataPageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
 		]);
 	});
 
@@ -145,7 +145,7 @@ describe('listing all records', () => {
 		const open = Promise.withResolvers<null>();
 		await serve({before: async (_request, index) => index === 1 ? open.promise : null});
 		putRecord('api', 1, 'deployed');
-		const walk = createKubernetesLedgerStore(connection!, {driver: 'secret', namespace: 'payments'}).list(everything, never);
+		const walk = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'}).list(everything, never);
 		expect(await walk.next()).toMatchObject({done: false, value: {kind: 'partial'}});
 		await walk.return({ok: false, problem: {code: 'interrupted', message: '', hint: null}});
 		open.resolve(null);
@@ -197,17 +197,17 @@ describe('pages', () => {
 	});
 
 	it('hold all that one state had', async () => {
-		await serve({before: ({query}) => query.get('labelSelector') === 'owner=helm,status=superseded' && query.get('limit') === String(pageSize) ? null : empty});
-		for (let revision = 1; revision <= pageSize + 3; revision += 1) {
+		await serve({before: ({query}) => query.get('labelSelector') === 'owner=helm,status=superseded' && query.get('limit') === String(metadataPageSize) ? null : empty});
+		for (let revision = 1; revision <= metadataPageSize + 3; revision += 1) {
 			putRecord('api', revision, 'superseded');
 		}
 
 		const drained = await drain();
-		expect(drained.result.ok ? drained.result.value.objects.length : drained.result).toBe(pageSize + 3);
+		expect(drained.result.ok ? drained.result.value.objects.length : drained.result).toBe(metadataPageSize + 3);
 		expect(drained.steps.filter(({kind}) => kind === 'progress')).toEqual([{
 			kind: 'progress',
 			what: 'records',
-			done: pageSize,
+			done: metadataPageSize,
 			total: null,
 		}]);
 	});
@@ -233,7 +233,7 @@ describe('one release', () => {
 
 describe('rights', () => {
 	it('narrow a list of the cluster to the one namespace, and the list says so', async () => {
-		await serve({may: ({namespace}) => namespace === 'payments'});
+		await serve({checkAccess: ({namespace}) => namespace === 'payments'});
 		putRecord('api', 1, 'superseded');
 		putRecord('api', 2, 'deployed');
 		putRecord('web', 1, 'deployed', 'shop');
@@ -242,7 +242,7 @@ describe('rights', () => {
 		for (const listing of [...partials(drained), ...drained.result.ok ? [drained.result.value] : []]) {
 			expect(listing).toMatchObject({
 				narrowedTo: 'payments',
-				unread: [{code: 'forbidden', message: 'Cannot list Secrets in all namespaces: user "admin" may not list secrets across the cluster. Only namespace payments was read.'}],
+				readErrors: [{code: 'forbidden', message: 'Cannot list Secrets in all namespaces: user "admin" may not list secrets across the cluster. Only namespace payments was read.'}],
 			});
 		}
 
@@ -250,7 +250,7 @@ describe('rights', () => {
 	});
 
 	it('that allow nothing are named with what is missing', async () => {
-		await serve({may: () => false});
+		await serve({checkAccess: () => false});
 		const forbidden = {
 			ok: false,
 			problem: {
@@ -266,10 +266,10 @@ describe('rights', () => {
 	});
 
 	it('may allow lists and forbid bodies', async () => {
-		await serve({may: ({verb}) => verb === 'list'});
+		await serve({checkAccess: ({verb}) => verb === 'list'});
 		putRecord('api', 1, 'deployed');
 		const {result} = await drain();
-		const store = createKubernetesLedgerStore(connection!, {driver: 'secret', namespace: 'payments'});
+		const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
 		expect(await store.read(result.ok ? result.value.objects[0]! : null!, never)).toMatchObject({
 			ok: false,
 			problem: {code: 'forbidden', message: 'Cannot get Secret sh.helm.release.v1.api.v1 in namespace payments: user "admin" may not get secrets there.'},
@@ -297,7 +297,7 @@ describe('reading a record', () => {
 	it('keeps the whole object byte for byte', async () => {
 		const raw = '{ "kind": "Secret",\n "metadata": {"name": "sh.helm.release.v1.api.v1", "namespace": "payments", "uid": "u", "resourceVersion": "12345678901234567890"},\n "data": {"release": "eA=="}, "é": 1.0}\n';
 		await serve({before: () => ({status: 200, body: raw})});
-		const store = createKubernetesLedgerStore(connection!, {driver: 'secret', namespace: 'payments'});
+		const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
 		const read = await store.read({
 			driver: 'secret',
 			kind: 'Secret',

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {createKubernetesLedgerStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
-import {createKubernetesLedgerWriter} from '../../../source/adapters/kubernetes/ledger-writer.ts';
+import {createKubernetesReleaseStore} from '../../../source/adapters/kubernetes/ledger-store.ts';
+import {createKubernetesReleaseWriter} from '../../../source/adapters/kubernetes/ledger-writer.ts';
 import {failure} from '../../contracts/api-replies.ts';
 import {startApiServer} from '../../contracts/api-server.ts';
 import type {ApiServerOptions} from '../../contracts/api-types.ts';
@@ -17,10 +17,10 @@ ledgerWriterContract('kubernetes', async (objects, driver) => {
 	}
 
 	const connection = reach(server.url);
-	const store = createKubernetesLedgerStore(connection, {driver, namespace: 'payments'});
+	const store = createKubernetesReleaseStore(connection, {driver, namespace: 'payments'});
 	return {
 		store,
-		writer: createKubernetesLedgerWriter(connection, store),
+		writer: createKubernetesReleaseWriter(connection, store),
 		async touch(object) {
 			const {resourceVersion: _, ...metadata} = object.metadata;
 			server.put({...object, metadata});
@@ -42,8 +42,8 @@ describe('a write whose answer is not a plain yes or no', () => {
 		const server = await startApiServer({now, ...options});
 		const object = server.put(heldObjects('configmap')[2]!);
 		const connection = reach(server.url);
-		const store = createKubernetesLedgerStore(connection, {driver: 'configmap', namespace: 'payments'});
-		const writer = createKubernetesLedgerWriter(connection, store);
+		const store = createKubernetesReleaseStore(connection, {driver: 'configmap', namespace: 'payments'});
+		const writer = createKubernetesReleaseWriter(connection, store);
 		const read = await store.read({...object.metadata, kind: 'ConfigMap', namespace: 'payments', name: object.metadata.name} as never, new AbortController().signal);
 		if (!read.ok) {
 			throw new Error(read.problem.message);
@@ -129,7 +129,7 @@ describe('a write whose answer is not a plain yes or no', () => {
 	});
 
 	it.each(['update', 'delete', 'create'] as const)('names the missing right to %s', async verb => {
-		const {writer, record, server, close} = await opened({may: ({verb: asked}) => asked !== verb});
+		const {writer, record, server, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
 		if (verb === 'create') {
 			server.remove('ConfigMap', 'payments', record.object.name);
 		}

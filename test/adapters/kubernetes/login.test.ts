@@ -142,8 +142,8 @@ describe('a session', () => {
 		await list(session);
 		expect(server.requests[0]!.headers).toMatchObject({'impersonate-user': 'joan', 'impersonate-group': 'a, b'});
 		expect(await kubeconfigOfHelm(session)).toMatchObject({users: [{user: {as: 'joan', 'as-groups': ['a', 'b']}}]});
-		expect(session.ownFlags).toContain('--as=joan');
-		expect(session.place.helmFlags).toContain('--kube-as-user=joan');
+		expect(session.connectionFlags).toContain('--as=joan');
+		expect(session.location.helmFlags).toContain('--kube-as-user=joan');
 	});
 
 	it.each([0, 2 ** 40])('treats a request timeout of %i as no limit', async requestTimeout => {
@@ -184,7 +184,7 @@ describe.each(['', 'null', '{}', '<html>', '{"items":[],"groups":[],"resources":
 	it.each([
 		['/api', {problem: {code: 'server-error'}}],
 		['/apis', {problem: {code: 'server-error'}}],
-		['/apis/apps/v1', {value: {unanswered: ['apps/v1']}}],
+		['/apis/apps/v1', {value: {unavailableGroups: ['apps/v1']}}],
 	])('at %s is unknown, not removed', async (broken, expected) => {
 		const server = await serve({aggregated: false, groups: {'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}]}, before: ({path}) => path === broken ? {status: 200, body} : null});
 		const {cluster} = await open(writeKubeconfig(server));

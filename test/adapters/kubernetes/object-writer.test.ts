@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import {createKubernetesCluster} from '../../../source/adapters/kubernetes/cluster.ts';
-import {createKinds} from '../../../source/adapters/kubernetes/kinds.ts';
+import {createDiscoveryCache} from '../../../source/adapters/kubernetes/kinds.ts';
 import {createKubernetesObjectWriter} from '../../../source/adapters/kubernetes/object-writer.ts';
 import {applyJsonPatch, type JsonPatch} from '../../../source/core/object/json-patch.ts';
-import {changeOf} from '../../../source/core/plan/writes/object-patch.ts';
+import {buildFieldChange} from '../../../source/core/plan/writes/object-patch.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {failure} from '../../contracts/api-replies.ts';
 import {startApiServer} from '../../contracts/api-server.ts';
@@ -22,7 +22,7 @@ objectWriterContract('kubernetes', async objects => {
 	}
 
 	const connection = reach(server.url);
-	const kinds = createKinds(connection);
+	const kinds = createDiscoveryCache(connection);
 	return {
 		cluster: createKubernetesCluster(connection, place, kinds),
 		objects: createKubernetesObjectWriter(connection, kinds),
@@ -47,8 +47,8 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		const held = server.put(object);
 		const connection = reach(server.url);
 		const live = held as unknown as JsonValue;
-		const objects = createKubernetesObjectWriter(connection, createKinds(connection));
-		const content = {changes: [changeOf(live, ['data', 'color'], 'blue')!], disowned: [], owned: []};
+		const objects = createKubernetesObjectWriter(connection, createDiscoveryCache(connection));
+		const content = {changes: [buildFieldChange(live, ['data', 'color'], 'blue')!], disowned: [], owned: []};
 		return {
 			server,
 			patch: async () => objects.patch(live, content),
@@ -175,7 +175,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 	});
 
 	it.each(['patch', 'delete'] as const)('names the missing right to %s', async verb => {
-		const {patch, remove, close} = await opened({may: ({verb: asked}) => asked !== verb});
+		const {patch, remove, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
 		expect(await (verb === 'patch' ? patch() : remove())).toMatchObject({ok: false, problem: {code: 'forbidden', hint: expect.stringContaining(`${verb} configmaps in shop`) as string}});
 		await close();
 	});

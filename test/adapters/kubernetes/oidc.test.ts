@@ -4,7 +4,7 @@ import type {AddressInfo} from 'node:net';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseKubeconfig, type AuthProvider} from '../../../source/adapters/kubernetes/kubeconfig.ts';
-import {askOidc} from '../../../source/adapters/kubernetes/oidc.ts';
+import {fetchOidcCredential} from '../../../source/adapters/kubernetes/oidc.ts';
 import {issue} from './certificates.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
@@ -76,7 +76,7 @@ const providerOf = (text: string): AuthProvider => {
 	return {...(parsed.ok ? parsed.value.users.get('jane')!.authProvider! : null)!, file};
 };
 
-const ask = async (provider: AuthProvider): ReturnType<typeof askOidc> => askOidc('jane', provider, {environment: {}, signal: new AbortController().signal});
+const ask = async (provider: AuthProvider): ReturnType<typeof fetchOidcCredential> => fetchOidcCredential('jane', provider, {environment: {}, signal: new AbortController().signal});
 
 describe('an OpenID Connect user', () => {
 	it('shows the token of the kubeconfig while it holds', async () => {

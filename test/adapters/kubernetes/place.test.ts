@@ -1,7 +1,7 @@
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {kubeconfigSource} from '../../../source/adapters/kubernetes/kubeconfig-files.ts';
-import {resolvePlace, type KubernetesPlace, type PlaceFlags} from '../../../source/adapters/kubernetes/place.ts';
+import {resolveKubeconfigSource} from '../../../source/adapters/kubernetes/kubeconfig-files.ts';
+import {resolveKubernetesTarget, type KubernetesTarget, type ClusterSelectionFlags} from '../../../source/adapters/kubernetes/place.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
 const kubeconfig = (name: string, server: string, more = ''): string => `apiVersion: v1
@@ -32,7 +32,7 @@ afterEach(() => {
 	folder.remove();
 });
 
-const noFlags: PlaceFlags = {
+const noFlags: ClusterSelectionFlags = {
 	kubeconfig: null,
 	context: null,
 	namespace: null,
@@ -40,9 +40,9 @@ const noFlags: PlaceFlags = {
 	driver: null,
 };
 
-const resolve = (flags: Partial<PlaceFlags> = {}, environment: Record<string, string | undefined> = {}, account = '/nowhere'): ReturnType<typeof resolvePlace> => resolvePlace({...noFlags, ...flags}, environment, account);
+const resolve = (flags: Partial<ClusterSelectionFlags> = {}, environment: Record<string, string | undefined> = {}, account = '/nowhere'): ReturnType<typeof resolveKubernetesTarget> => resolveKubernetesTarget({...noFlags, ...flags}, environment, account);
 
-const place = (flags: Partial<PlaceFlags> = {}, environment: Record<string, string | undefined> = {}, account = '/nowhere'): KubernetesPlace => {
+const place = (flags: Partial<ClusterSelectionFlags> = {}, environment: Record<string, string | undefined> = {}, account = '/nowhere'): KubernetesTarget => {
 	const resolved = resolve(flags, environment, account);
 	if (!resolved.ok) {
 		throw new Error(resolved.problem.message);
@@ -70,8 +70,8 @@ describe('which kubeconfig counts', () => {
 
 	it('looks in USERPROFILE on Windows only', () => {
 		const file = folder.write('.kube/config', '');
-		expect(kubeconfigSource(null, {HOME: '/missing', USERPROFILE: folder.path}, 'win32').paths).toEqual([file]);
-		expect(kubeconfigSource(null, {USERPROFILE: folder.path}, 'linux').paths).toEqual([]);
+		expect(resolveKubeconfigSource(null, {HOME: '/missing', USERPROFILE: folder.path}, 'win32').paths).toEqual([file]);
+		expect(resolveKubeconfigSource(null, {USERPROFILE: folder.path}, 'linux').paths).toEqual([]);
 	});
 
 	it('falls back to the one in the home folder', () => {
@@ -177,7 +177,7 @@ describe('which context counts', () => {
 });
 
 describe('what Helm\'s environment overrides', () => {
-	const access = (environment: Record<string, string>): KubernetesPlace['access'] => place({kubeconfig: one}, environment).access;
+	const access = (environment: Record<string, string>): KubernetesTarget['access'] => place({kubeconfig: one}, environment).access;
 
 	it('takes another server before even the context, and with it drops the server name', () => {
 		expect(access({HELM_KUBEAPISERVER: 'https://other.test'})).toMatchObject({server: 'https://other.test', cluster: {tlsServerName: null, caData: 'Q0E='}});

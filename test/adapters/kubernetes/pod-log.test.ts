@@ -80,7 +80,7 @@ describe('no log', () => {
 
 describe('a log that may not or cannot be read', () => {
 	it('names the right that is missing', async () => {
-		const {cluster} = await serve({may: ({resource}) => resource !== 'pods/log'});
+		const {cluster} = await serve({checkAccess: ({resource}) => resource !== 'pods/log'});
 		expect(await cluster.log(query, never)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot get the log of pod api-1, container api in namespace shop: user "admin" may not get pods/log there.'}});
 	});
 

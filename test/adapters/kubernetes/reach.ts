@@ -1,8 +1,8 @@
 import process from 'node:process';
-import type {Access} from '../../../source/adapters/kubernetes/access.ts';
+import type {ClusterAccess} from '../../../source/adapters/kubernetes/access.ts';
 import type {ConnectOptions} from '../../../source/adapters/kubernetes/connect-options.ts';
 import {connect, type Connection} from '../../../source/adapters/kubernetes/connection.ts';
-import {noCluster, noUser, type KubeconfigCluster, type KubeconfigUser} from '../../../source/adapters/kubernetes/kubeconfig.ts';
+import {emptyKubeconfigCluster, emptyKubeconfigUser, type KubeconfigCluster, type KubeconfigUser} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 
 type Reach = {
 	readonly server: string;
@@ -12,10 +12,10 @@ type Reach = {
 };
 
 /** The way to a server, with the given parts of a kubeconfig. */
-export const accessTo = (server: string, cluster: Partial<KubeconfigCluster> = {}, user: Partial<KubeconfigUser> = {}): Access => ({
+export const accessTo = (server: string, cluster: Partial<KubeconfigCluster> = {}, user: Partial<KubeconfigUser> = {}): ClusterAccess => ({
 	server,
-	cluster: {...noCluster, server, ...cluster},
-	user: {...noUser, ...user},
+	cluster: {...emptyKubeconfigCluster, server, ...cluster},
+	user: {...emptyKubeconfigUser, ...user},
 	username: 'tester',
 });
 

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ObjectName} from '../../../source/core/manifest/address.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
-import type {LiveAnswer} from '../../../source/ports/cluster.ts';
+import type {ResourceLookup} from '../../../source/ports/cluster.ts';
 import {failure, json} from '../../contracts/api-replies.ts';
 import type {ApiServer} from '../../contracts/api-server.ts';
 import type {ApiServerOptions} from '../../contracts/api-types.ts';
@@ -34,7 +34,7 @@ const put = ({put: store}: ApiServer, count: number, text = 'x'): void => {
 	}
 };
 
-const told = (answers: ReadonlyArray<Result<LiveAnswer>>): readonly string[] => answers.map(answer => answer.ok ? answer.value.found : answer.problem.code);
+const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] => answers.map(answer => answer.ok ? answer.value.found : answer.problem.code);
 
 /** Reads and gives what was found, and the paths that were asked for it beyond discovery, without queries. */
 const reading = async ({server, cluster}: Serving, targets: readonly ObjectName[]): Promise<{readonly found: readonly string[]; readonly asked: readonly string[]}> => {
@@ -95,7 +95,7 @@ describe('objects of one kind and namespace', () => {
 	});
 
 	it('are read one by one where they may not be listed', async () => {
-		const served = await serve({may: ({verb}) => verb === 'get'});
+		const served = await serve({checkAccess: ({verb}) => verb === 'get'});
 		put(served.server, 4);
 		const {found, asked} = await reading(served, parts(5));
 		expect(found).toEqual([...here(4), 'absent']);
@@ -112,7 +112,7 @@ describe('objects of one kind and namespace', () => {
 
 describe('what may not or cannot be read', () => {
 	it('is named with verb and resource, and the rest is read', async () => {
-		const served = await serve({may: ({resource}) => resource !== 'deployments'});
+		const served = await serve({checkAccess: ({resource}) => resource !== 'deployments'});
 		put(served.server, 4);
 		const answers = await served.cluster.read([...parts(4), deployment('api')], never);
 		expect(told(answers)).toEqual([...here(4), 'forbidden']);
@@ -223,7 +223,7 @@ describe('requests', () => {
 
 	it('ask once what is served, also when many come together', async () => {
 		const {server, cluster} = await serve();
-		await Promise.all([cluster.read([configMap('x')], never), cluster.read([deployment('x')], never), cluster.look(configMap('y'), never)]);
+		await Promise.all([cluster.read([configMap('x')], never), cluster.read([deployment('x')], never), cluster.getMetadata(configMap('y'), never)]);
 		expect(server.requests.filter(({path}) => path === '/apis')).toHaveLength(1);
 	});
 });
@@ -272,7 +272,7 @@ describe('listing', () => {
 	});
 
 	it('names the right that is missing', async () => {
-		const {cluster} = await serve({may: () => false});
+		const {cluster} = await serve({checkAccess: () => false});
 		expect(await cluster.list({...query, apiVersion: 'apps/v1', kind: 'Deployment'}, never)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot list deployments in namespace shop: user "admin" may not list deployments.apps there.'}});
 	});
 });

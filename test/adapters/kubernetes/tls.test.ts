@@ -5,7 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import type {TLSSocket} from 'node:tls';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import type {Answer} from '../../../source/adapters/kubernetes/answer.ts';
+import type {ApiResponse} from '../../../source/adapters/kubernetes/answer.ts';
 import type {KubeconfigCluster, KubeconfigUser} from '../../../source/adapters/kubernetes/kubeconfig.ts';
 import type {Result} from '../../../source/core/problem/problem.ts';
 import {issue} from './certificates.ts';
@@ -83,7 +83,7 @@ afterAll(() => {
 	}
 });
 
-const ask = async (server: string, cluster: Partial<KubeconfigCluster>, user: Partial<KubeconfigUser> = {}): Promise<Result<Answer>> => {
+const ask = async (server: string, cluster: Partial<KubeconfigCluster>, user: Partial<KubeconfigUser> = {}): Promise<Result<ApiResponse>> => {
 	const connection = reach(server, {cluster, user});
 	const answer = await connection.get('/api', 'application/json', never, null);
 	connection.close();

@@ -1,4 +1,4 @@
-import {createMemoryWorld} from '../../../source/adapters/memory/world.ts';
+import {createMemoryBackend} from '../../../source/adapters/memory/world.ts';
 import {coreKinds} from '../../contracts/api-discovery.ts';
 import {clusterContract, servedGroups, sessionNamespace} from '../../contracts/cluster.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
@@ -7,7 +7,7 @@ import {emptyScenario} from './empty-scenario.ts';
 const kinds = [['v1', coreKinds] as const, ...Object.entries(servedGroups)].flatMap(([apiVersion, served]) => served.map(kind => ({apiVersion, ...kind})));
 
 clusterContract('memory', async objects => {
-	const {cluster} = createMemoryWorld({
+	const {cluster} = createMemoryBackend({
 		...emptyScenario,
 		kinds,
 		objects: objects.map(object => ({

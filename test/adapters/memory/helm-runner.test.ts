@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {createMemoryWorld, type MemoryWorld} from '../../../source/adapters/memory/world.ts';
-import {rollbackCommand} from '../../../source/core/command/command.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../../source/adapters/memory/world.ts';
+import {buildHelmRollbackCommand} from '../../../source/core/command/command.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import type {Scenario} from '../../../source/ports/scenario.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
@@ -10,18 +10,18 @@ import {ledgerOf, run} from './run-helm.ts';
 
 const never = new AbortController().signal;
 
-const worldOf = (revisions: readonly RecordedRevision[], scenario: Partial<Scenario> = {}): MemoryWorld => createMemoryWorld(
+const worldOf = (revisions: readonly RecordedRevision[], scenario: Partial<Scenario> = {}): MemoryBackend => createMemoryBackend(
 	{...emptyScenario, records: revisions.map(revision => recorded(revision)), ...scenario},
 	{clock: stoppedClock(0), namespace: null, driver: null},
 );
 
-const bodyOf = ({records}: MemoryWorld, revision: number): Record<string, unknown> => {
+const bodyOf = ({records}: MemoryBackend, revision: number): Record<string, unknown> => {
 	const record = records.all().find(({object}) => object.name.endsWith(`.v${revision}`))!;
 	return JSON.parse(decodeRecord(record, {maxBytes: 1_000_000}).release!.json) as Record<string, unknown>;
 };
 
 /** The command of a plan, without its program. */
-const planned = (to: number): readonly string[] => rollbackCommand({
+const planned = (to: number): readonly string[] => buildHelmRollbackCommand({
 	helm: {
 		path: 'helm',
 		version: 'v4.3.1',
@@ -134,7 +134,7 @@ describe('a rollback', () => {
 	it('can be followed: the pending record first, then the end', async () => {
 		const world = worldOf(cutOff);
 		const seen: Array<readonly string[]> = [];
-		const watched = createMemoryWorld({...emptyScenario, records: world.records.all()}, {
+		const watched = createMemoryBackend({...emptyScenario, records: world.records.all()}, {
 			clock: {
 				now: () => 0,
 				async sleep() {
@@ -194,7 +194,7 @@ describe('a rollback', () => {
 		], {objects: [live('both'), live('new'), live('kept', {'helm.sh/resource-policy': 'keep'})]});
 		await run(world, planned(1));
 		const look = async (name: string) => {
-			const found = await world.cluster.look({
+			const found = await world.cluster.getMetadata({
 				apiVersion: 'v1',
 				kind: 'ConfigMap',
 				namespace: 'payments',
@@ -327,7 +327,7 @@ describe('a rollback that Helm refuses', () => {
 describe('an interruption', () => {
 	it('ends Helm by the signal and leaves the record pending-rollback', async () => {
 		const controller = new AbortController();
-		const world = createMemoryWorld({...emptyScenario, records: cutOff.map(revision => recorded(revision))}, {
+		const world = createMemoryBackend({...emptyScenario, records: cutOff.map(revision => recorded(revision))}, {
 			clock: {
 				now: () => 0,
 				async sleep() {

@@ -1,13 +1,13 @@
 import {Buffer} from 'node:buffer';
-import {createMemoryWorld} from '../../../source/adapters/memory/world.ts';
-import {readObjects} from '../../../source/core/object/read-objects.ts';
+import {createMemoryBackend} from '../../../source/adapters/memory/world.ts';
+import {parseObjectDump} from '../../../source/core/object/read-objects.ts';
 import {ledgerWriterContract} from '../../contracts/ledger-writer.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
 
 ledgerWriterContract('memory', async (objects, driver) => {
-	const {records} = readObjects(JSON.stringify({apiVersion: 'v1', kind: 'List', items: objects}), 'objects');
-	const {store, writer, records: held} = createMemoryWorld({...emptyScenario, records}, {clock: stoppedClock(0), namespace: null, driver: null});
+	const {records} = parseObjectDump(JSON.stringify({apiVersion: 'v1', kind: 'List', items: objects}), 'objects');
+	const {store, writer, records: held} = createMemoryBackend({...emptyScenario, records}, {clock: stoppedClock(0), namespace: null, driver: null});
 	return {
 		store,
 		writer,

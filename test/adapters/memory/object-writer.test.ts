@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {createMemoryWorld} from '../../../source/adapters/memory/world.ts';
+import {createMemoryBackend} from '../../../source/adapters/memory/world.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {coreKinds} from '../../contracts/api-discovery.ts';
 import type {ApiObject} from '../../contracts/api-types.ts';
@@ -11,7 +11,7 @@ const scenarioObject = (object: ApiObject) => ({
 	apiVersion: 'v1', kind: object.kind, namespace: object.metadata.namespace ?? null, name: object.metadata.name, value: object as unknown as JsonValue,
 });
 
-const worldOf = (objects: readonly ApiObject[]) => createMemoryWorld({
+const worldOf = (objects: readonly ApiObject[]) => createMemoryBackend({
 	...emptyScenario,
 	kinds: coreKinds.map(kind => ({apiVersion: 'v1', ...kind})),
 	objects: objects.map(object => scenarioObject(object)),

@@ -44,9 +44,9 @@ describe('a recorded cluster', () => {
 		const asked = {labelSelector: null, fieldSelector: null, limit: null};
 		const silent = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
 		expect(await silent.list({...target, kind: 'Secret', ...asked}, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
-		expect(await silent.look({...target, kind: 'Secret'}, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await silent.getMetadata({...target, kind: 'Secret'}, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(await silent.list({...target, namespace: 'payments', ...asked, labelSelector: 'app=other'}, never)).toEqual({ok: true, value: []});
-		expect(await silent.look({...target, namespace: 'payments', name: 'gone'}, never)).toEqual({ok: true, value: null});
+		expect(await silent.getMetadata({...target, namespace: 'payments', name: 'gone'}, never)).toEqual({ok: true, value: null});
 		const telling = createRecordedCluster(async () => ok({...emptyScenario, objects, listed: [{apiVersion: 'v1', kind: 'Secret', namespaces: ['payments']}]}), stoppedClock(0), null);
 		expect(await telling.list({...target, kind: 'Secret', namespace: 'payments', ...asked}, never)).toEqual({ok: true, value: []});
 	});

@@ -1,4 +1,4 @@
-import {readObjects} from '../../../source/core/object/read-objects.ts';
+import {parseObjectDump} from '../../../source/core/object/read-objects.ts';
 import type {StoredRecord} from '../../../source/core/object/stored-object.ts';
 import {encodeRelease} from '../../../source/core/record/encode.ts';
 
@@ -68,5 +68,5 @@ export const recorded = ({
 		data: {release: configMap ? payload : Buffer.from(payload).toString('base64')},
 		...(!configMap && {type: 'helm.sh/release.v1'}),
 	};
-	return readObjects(JSON.stringify(object), 'recorded').records[0]!;
+	return parseObjectDump(JSON.stringify(object), 'recorded').records[0]!;
 };

@@ -1,6 +1,6 @@
 /** What a rollback in memory makes of live objects, and what it is refused. */
 import {describe, expect, it} from 'vitest';
-import {createMemoryWorld, type MemoryWorld} from '../../../source/adapters/memory/world.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../../source/adapters/memory/world.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
@@ -62,14 +62,14 @@ const live = (managedFields: JsonValue = []) => [
 	object({apiVersion: 'apps/v1', kind: 'Deployment', name: 'api'}, {spec: {replicas: 2, selector: {matchLabels: {app: 'api'}}, template: {spec: {containers: [{name: 'api', image: 'api:2', imagePullPolicy: 'IfNotPresent'}]}}}}, managedFields),
 ];
 
-const worldOf = (objects: ReturnType<typeof live>, first = 'api:1'): MemoryWorld => createMemoryWorld({
+const worldOf = (objects: ReturnType<typeof live>, first = 'api:1'): MemoryBackend => createMemoryBackend({
 	...emptyScenario,
 	// Revision 1 was applied client-side, revisions 2 and 3 server-side.
 	records: [recorded({revision: 1, status: 'superseded', manifest: manifestOf(first, '1')}), recorded({revision: 2, status: 'superseded', manifest: manifestOf(first, '1')}), recorded({revision: 3, status: 'deployed', manifest: manifestOf('api:2', '2')})],
 	objects,
 }, {clock: stoppedClock(0), namespace: null, driver: null});
 
-const rollBack = async (world: MemoryWorld, to: number, ...flags: readonly string[]): Promise<string> => {
+const rollBack = async (world: MemoryBackend, to: number, ...flags: readonly string[]): Promise<string> => {
 	const run = world.helm!.run(['rollback', 'api', String(to), ...flags], never);
 	let lines = '';
 	for (;;) {
@@ -83,7 +83,7 @@ const rollBack = async (world: MemoryWorld, to: number, ...flags: readonly strin
 	}
 };
 
-const read = async (world: MemoryWorld, apiVersion: string, kind: string, name: string): Promise<JsonValue> => {
+const read = async (world: MemoryBackend, apiVersion: string, kind: string, name: string): Promise<JsonValue> => {
 	const [answer] = await world.cluster.read([{
 		apiVersion,
 		kind,
@@ -93,7 +93,7 @@ const read = async (world: MemoryWorld, apiVersion: string, kind: string, name: 
 	return answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
 };
 
-const ledgerOf = ({records}: MemoryWorld): readonly string[] => records.all().map(record => {
+const ledgerOf = ({records}: MemoryBackend): readonly string[] => records.all().map(record => {
 	const {release} = decodeRecord(record, {maxBytes: 1_000_000});
 	return `${record.object.labels['version']} ${release?.status ?? ''} ${release?.description ?? ''}`;
 });

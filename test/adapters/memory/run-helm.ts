@@ -1,5 +1,5 @@
 /** Runs the Helm of a cluster in memory, and tells what is in its ledger. */
-import type {MemoryWorld} from '../../../source/adapters/memory/world.ts';
+import type {MemoryBackend} from '../../../source/adapters/memory/world.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import type {HelmExit} from '../../../source/ports/helm-runner.ts';
 
@@ -9,7 +9,7 @@ export type Ran = HelmExit & {readonly lines: readonly string[]};
 const {signal: never} = new AbortController();
 
 /** Runs Helm to its end. Throws where it cannot be run. */
-export const run = async (world: MemoryWorld, arguments_: readonly string[], signal: AbortSignal = never): Promise<Ran> => {
+export const run = async (world: MemoryBackend, arguments_: readonly string[], signal: AbortSignal = never): Promise<Ran> => {
 	const steps = world.helm!.run(arguments_, signal);
 	const lines: string[] = [];
 	for (;;) {
@@ -28,7 +28,7 @@ export const run = async (world: MemoryWorld, arguments_: readonly string[], sig
 };
 
 /** Each record as `revision label body description`. */
-export const ledgerOf = ({records}: MemoryWorld): readonly string[] => records.all().map(record => {
+export const ledgerOf = ({records}: MemoryBackend): readonly string[] => records.all().map(record => {
 	const {release} = decodeRecord(record, {maxBytes: 1_000_000});
 	return `${record.object.labels['version']} ${record.object.labels['status']} ${release?.status ?? 'unreadable'} ${release?.description ?? ''}`.trim();
 });

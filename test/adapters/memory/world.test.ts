@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {createRunningClock} from '../../../source/adapters/memory/running-clock.ts';
-import {createMemoryWorld} from '../../../source/adapters/memory/world.ts';
+import {createOffsetClock} from '../../../source/adapters/memory/running-clock.ts';
+import {createMemoryBackend} from '../../../source/adapters/memory/world.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
 import {recorded} from './recorded.ts';
@@ -12,7 +12,7 @@ const options = {namespace: null, driver: null};
 describe('the clock', () => {
 	it('shows the recording\'s time and runs from there', async () => {
 		const base = stoppedClock(1_000_000);
-		const clock = createRunningClock(emptyScenario.serverTime, base);
+		const clock = createOffsetClock(emptyScenario.serverTime, base);
 		expect(clock.now()).toBe(emptyScenario.serverTime);
 		await clock.sleep(1500, never);
 		expect(clock.now()).toBe(emptyScenario.serverTime + 1500);
@@ -20,7 +20,7 @@ describe('the clock', () => {
 
 	it('is the server\'s, in whole seconds, and no lower bound', async () => {
 		const base = stoppedClock(0);
-		const {store, clock} = createMemoryWorld(emptyScenario, {...options, clock: base});
+		const {store, clock} = createMemoryBackend(emptyScenario, {...options, clock: base});
 		await clock.sleep(2900, never);
 		const steps = store.list({namespace: null, name: null}, never);
 		await steps.next();
@@ -37,7 +37,7 @@ describe('the records of a cluster in memory', () => {
 		payload: 'H4sI',
 		manager: 'kubectl-patch',
 	} as const;
-	const held = () => createMemoryWorld({...emptyScenario, records: [recorded({revision: 1, status: 'deployed'})]}, {...options, clock: stoppedClock(0)}).records;
+	const held = () => createMemoryBackend({...emptyScenario, records: [recorded({revision: 1, status: 'deployed'})]}, {...options, clock: stoppedClock(0)}).records;
 
 	it('get what the server adds, and keep what it does not change', () => {
 		const records = held();
@@ -79,14 +79,14 @@ describe('the records of a cluster in memory', () => {
 
 	it('are what they were in the recording until somebody writes', () => {
 		const record = recorded({revision: 1, status: 'deployed'});
-		const {records} = createMemoryWorld({...emptyScenario, records: [record]}, {...options, clock: stoppedClock(0)});
+		const {records} = createMemoryBackend({...emptyScenario, records: [record]}, {...options, clock: stoppedClock(0)});
 		expect(records.all()).toEqual([{...record, object: {...record.object, origin: null}}]);
 	});
 });
 
 describe('the cluster', () => {
 	it('says who it is and what it serves', async () => {
-		const {cluster} = createMemoryWorld(emptyScenario, {...options, clock: stoppedClock(0), namespace: 'shop'});
+		const {cluster} = createMemoryBackend(emptyScenario, {...options, clock: stoppedClock(0), namespace: 'shop'});
 		expect(await cluster.identity(never)).toEqual({
 			ok: true,
 			value: {
@@ -96,7 +96,7 @@ describe('the cluster', () => {
 				uid: emptyScenario.clusterUid,
 			},
 		});
-		expect(await cluster.discover(never)).toEqual({ok: true, value: {kinds: emptyScenario.kinds, unanswered: []}});
+		expect(await cluster.discover(never)).toEqual({ok: true, value: {kinds: emptyScenario.kinds, unavailableGroups: []}});
 		expect(await cluster.identity(AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
@@ -108,7 +108,7 @@ describe('the cluster', () => {
 			previous: true,
 			lines: ['starting', 'connecting', 'fatal: no database'],
 		};
-		const {cluster} = createMemoryWorld({...emptyScenario, logs: [log]}, {...options, clock: stoppedClock(0)});
+		const {cluster} = createMemoryBackend({...emptyScenario, logs: [log]}, {...options, clock: stoppedClock(0)});
 		const read = async (more: object) => cluster.log({
 			...log,
 			lines: 2,
@@ -136,9 +136,9 @@ describe('the cluster', () => {
 				},
 			},
 		}];
-		const {cluster} = createMemoryWorld({...emptyScenario, objects}, {...options, clock: stoppedClock(0)});
+		const {cluster} = createMemoryBackend({...emptyScenario, objects}, {...options, clock: stoppedClock(0)});
 		const target = {kind: 'Deployment', namespace: 'payments', name: 'api'};
-		expect(await cluster.look({...target, apiVersion: 'apps/v1beta2'}, never)).toEqual({
+		expect(await cluster.getMetadata({...target, apiVersion: 'apps/v1beta2'}, never)).toEqual({
 			ok: true,
 			value: {
 				uid: 'one',
@@ -153,13 +153,13 @@ describe('the cluster', () => {
 				}],
 			},
 		});
-		expect(await cluster.look({...target, apiVersion: 'v1'}, never)).toEqual({ok: true, value: null});
+		expect(await cluster.getMetadata({...target, apiVersion: 'v1'}, never)).toEqual({ok: true, value: null});
 	});
 });
 
 describe('the file system', () => {
 	it('keeps journal and backups to look at', async () => {
-		const {files} = createMemoryWorld(emptyScenario, {...options, clock: stoppedClock(0)});
+		const {files} = createMemoryBackend(emptyScenario, {...options, clock: stoppedClock(0)});
 		const entry = {
 			time: '2026-11-02T04:00:00Z',
 			context: null,

@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {createFileSystem} from '../../../source/adapters/node/file-system.ts';
-import {stateFolder} from '../../../source/adapters/node/state-folder.ts';
+import {getStateDirectory} from '../../../source/adapters/node/state-folder.ts';
 import type {JournalEntry} from '../../../source/core/journal/journal-text.ts';
 import {modeOf} from '../mode-of.ts';
 
@@ -45,11 +45,11 @@ const namesIn = async (folder: string): Promise<string[]> => {
 
 describe('the state folder', () => {
 	it('follows XDG_STATE_HOME when it is absolute', () => {
-		expect(stateFolder({XDG_STATE_HOME: '/var/state', HOME: '/home/kim'})).toBe('/var/state/helm-triage');
+		expect(getStateDirectory({XDG_STATE_HOME: '/var/state', HOME: '/home/kim'})).toBe('/var/state/helm-triage');
 	});
 
 	it.each([undefined, '', 'state', './state'])('is below the home folder when XDG_STATE_HOME is %j', XDG_STATE_HOME => {
-		expect(stateFolder({XDG_STATE_HOME, HOME: '/home/kim'})).toBe('/home/kim/.local/state/helm-triage');
+		expect(getStateDirectory({XDG_STATE_HOME, HOME: '/home/kim'})).toBe('/home/kim/.local/state/helm-triage');
 	});
 
 	it('is not made before something is written', async () => {
@@ -63,7 +63,7 @@ describe('the journal', () => {
 		const files = createFileSystem({HOME: home});
 		expect(await files.journal(entry)).toEqual({ok: true, value: null});
 		expect(await files.journal({...entry, result: 'ended'})).toEqual({ok: true, value: null});
-		const file = path.join(stateFolder({HOME: home}), 'journal.jsonl');
+		const file = path.join(getStateDirectory({HOME: home}), 'journal.jsonl');
 		const lines = await linesOf(file);
 		expect(lines.slice(0, 2).map(line => JSON.parse(line) as unknown)).toEqual([stored(entry), stored({...entry, result: 'ended'})]);
 		expect(lines.slice(2)).toEqual(['']);
@@ -74,13 +74,13 @@ describe('the journal', () => {
 	it('names the user of the operating system where an entry names nobody', async () => {
 		const files = createFileSystem({HOME: home});
 		await files.journal({...entry, person: null});
-		const text = await readFile(path.join(stateFolder({HOME: home}), 'journal.jsonl'), 'utf8');
+		const text = await readFile(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), 'utf8');
 		expect((JSON.parse(text) as JournalEntry).person).toBe(os.userInfo().username);
 	});
 
 	it('does not glue a line to one that a crash cut off', async () => {
 		const files = createFileSystem({HOME: home});
-		const folder = stateFolder({HOME: home});
+		const folder = getStateDirectory({HOME: home});
 		await mkdir(folder, {recursive: true});
 		await writeFile(path.join(folder, 'journal.jsonl'), '{"time":"2026-', {mode: 0o644});
 		await files.journal(entry);
@@ -95,7 +95,7 @@ describe('a backup', () => {
 		const files = createFileSystem({HOME: home});
 		const content = '{"kind":"Secret","data":{"release":"SDRz"}}\u{FEFF}ä\n';
 		const written = await files.backup('20261102T031409Z-payments-api', [{name: 'sh.helm.release.v1.api.v14.json', content}, {name: 'sh.helm.release.v1.api.v13.json', content: ''}]);
-		const folder = path.join(stateFolder({HOME: home}), 'backups', '20261102T031409Z-payments-api');
+		const folder = path.join(getStateDirectory({HOME: home}), 'backups', '20261102T031409Z-payments-api');
 		expect(written).toEqual({ok: true, value: folder});
 		expect(await readFile(path.join(folder, 'sh.helm.release.v1.api.v14.json'), 'utf8')).toBe(content);
 		expect(modeOf(path.join(folder, 'sh.helm.release.v1.api.v14.json'))).toBe('600');
@@ -115,7 +115,7 @@ describe('a backup', () => {
 		const files = createFileSystem({HOME: home});
 		const twice = await files.backup('one', [{name: 'a.json', content: 'a'}, {name: 'a.json', content: 'b'}]);
 		expect(twice).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
-		const backups = path.join(stateFolder({HOME: home}), 'backups');
+		const backups = path.join(getStateDirectory({HOME: home}), 'backups');
 		expect(await namesIn(backups)).toEqual([]);
 	});
 
@@ -132,7 +132,7 @@ describe('the live objects of a backup', () => {
 		const files = createFileSystem({HOME: home});
 		const saved = await files.backup('one', [{name: 'objects/Deployment.apps%shop%web.json', content: '{}'}, {name: 'a.json', content: 'a'}]);
 		expect(saved).toMatchObject({ok: true});
-		const folder = path.join(stateFolder({HOME: home}), 'backups', 'one');
+		const folder = path.join(getStateDirectory({HOME: home}), 'backups', 'one');
 		expect(await namesIn(folder)).toEqual(['a.json', 'objects']);
 		expect(modeOf(path.join(folder, 'objects'))).toBe('700');
 		expect(modeOf(path.join(folder, 'objects', 'Deployment.apps%shop%web.json'))).toBe('600');
@@ -165,14 +165,14 @@ describe('what was written before', () => {
 	it('gives the journal back, and counts lines that a crash cut off', async () => {
 		const files = createFileSystem({HOME: home});
 		await files.journal(entry);
-		await writeFile(path.join(stateFolder({HOME: home}), 'journal.jsonl'), '{"time":"2026-\n{"a":1}\n[]\n\n', {flag: 'a'});
+		await writeFile(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), '{"time":"2026-\n{"a":1}\n[]\n\n', {flag: 'a'});
 		await files.journal({...entry, action: 'undo'});
 		expect(await files.readJournal()).toEqual({ok: true, value: {entries: [{...entry, ...writer}, {...entry, ...writer, action: 'undo'}], unreadable: 3}});
 	});
 
 	it('says why a journal cannot be read', async () => {
 		const files = createFileSystem({HOME: home});
-		await mkdir(path.join(stateFolder({HOME: home}), 'journal.jsonl'), {recursive: true});
+		await mkdir(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), {recursive: true});
 		expect(await files.readJournal()).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('it is a folder') as string}});
 	});
 });
@@ -198,7 +198,7 @@ describe('a state folder that cannot be written', () => {
 	});
 
 	it.skipIf(process.platform !== 'linux')('says so when the disk is full', async () => {
-		const folder = stateFolder({HOME: home});
+		const folder = getStateDirectory({HOME: home});
 		await mkdir(folder, {recursive: true});
 		await symlink('/dev/full', path.join(folder, 'journal.jsonl'));
 		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({ok: false, problem: {code: 'state-unwritable', message: expect.stringContaining('the disk is full') as string}});

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {stripControl} from '../../../source/core/text/sanitise.ts';
+import {stripControlCharacters} from '../../../source/core/text/sanitise.ts';
 import {messages} from '../../core/explain/messages.ts';
 import {leaksIn} from '../../plant/leaks.ts';
 import {plantedDescription, plantedOutput} from '../../plant/manifest.ts';
@@ -33,7 +33,7 @@ describe('explain', () => {
 
 	it('fits the terminal, but for commands', async () => {
 		const {stdout} = await runCli(['explain', locked], {terminal: true, columns: 60});
-		const lines = stripControl(stdout).split('\n').filter(line => !line.startsWith('  helm-triage '));
+		const lines = stripControlCharacters(stdout).split('\n').filter(line => !line.startsWith('  helm-triage '));
 		expect(Math.max(...lines.map(({length}) => length))).toBeLessThanOrEqual(60);
 	});
 

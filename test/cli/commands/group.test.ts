@@ -1,6 +1,6 @@
 /** `group` from the command line, on a cluster in memory with five releases: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
-import {runEvery} from '../../../source/cli/every-command.ts';
+import {runWithAllCommands} from '../../../source/cli/every-command.ts';
 import {ok} from '../../../source/core/problem/problem.ts';
 import type {Session} from '../../../source/ports/session.ts';
 import {newestOf, shopWorld, type GroupWorld} from '../../use-cases/group-world.ts';
@@ -14,10 +14,10 @@ const five = '5 releases in shop';
 /** Ctrl-C, as somebody presses it in the middle of a run. */
 type Key = {press: () => void};
 
-type Call = HostOptions & {readonly world?: GroupWorld; readonly session?: Partial<Session>; readonly key?: Key};
+type Call = HostOptions & {readonly backend?: GroupWorld; readonly session?: Partial<Session>; readonly key?: Key};
 
 /** Runs the command line on a world. */
-const cli = async (line: readonly string[], {world = shopWorld(), session = {}, key, ...options}: Call = {}) => {
+const cli = async (line: readonly string[], {backend: world = shopWorld(), session = {}, key, ...options}: Call = {}) => {
 	const {host, written, stop} = createHost(options);
 	if (key !== undefined) {
 		key.press = () => {
@@ -25,7 +25,7 @@ const cli = async (line: readonly string[], {world = shopWorld(), session = {}, 
 		};
 	}
 
-	const code = await runEvery(['group', ...line], host, oneWorld(asked => sessionWith({...world.session, ...session}, asked)));
+	const code = await runWithAllCommands(['group', ...line], host, oneWorld(asked => sessionWith({...world.session, ...session}, asked)));
 	return {code, ...written};
 };
 
@@ -37,14 +37,14 @@ const planOf = async (line: readonly string[], call?: Call): Promise<Planned> =>
 };
 
 /** A shop, and Ctrl-C while Helm runs for one of its releases. */
-const pressedAt = (release: string): {readonly world: GroupWorld; readonly key: Key} => {
+const pressedAt = (release: string): {readonly backend: GroupWorld; readonly key: Key} => {
 	const key: Key = {press: () => undefined};
 	const world = shopWorld({before(name) {
 		if (name === release) {
 			key.press();
 		}
 	}});
-	return {world, key};
+	return {backend: world, key};
 };
 
 const newest = (world: GroupWorld): readonly string[] => shop.map(name => newestOf(world, name));
@@ -54,7 +54,7 @@ const rolledBack = shop.map(() => '4 deployed');
 describe('--dry-run', () => {
 	it('prints each plan, then the group in its order, and exits 0 for go', async () => {
 		const world = shopWorld();
-		const {code, stdout} = await cli(['rollback', ...shop, '--dry-run'], {world});
+		const {code, stdout} = await cli(['rollback', ...shop, '--dry-run'], {backend: world});
 		expect(code).toBe(0);
 		expect(stdout).toContain('-- 1 of 5: shop/cache --\nkind › shop › cache\nRoll back from 3 to 2: GO\n');
 		expect(stdout).toContain(`\nkind › ${five}\nRoll back ${five}: GO\ndigest `);
@@ -124,7 +124,7 @@ describe('--dry-run', () => {
 describe('on a terminal', () => {
 	it('asks for how many there are and where, runs one after the other, and says what became of each', async () => {
 		const world = shopWorld();
-		const {code, stdout, stderr} = await cli(['rollback', ...shop], {world, terminal: true, typed: [five]});
+		const {code, stdout, stderr} = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: [five]});
 		expect(code).toBe(0);
 		expect(stderr).toContain(`kind › ${five}: type ${five} to roll them back: `);
 		expect(stdout).toContain('\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, as revision 4\n');
@@ -133,7 +133,7 @@ describe('on a terminal', () => {
 
 	it.each([['web'], ['4 releases in shop'], ['5'], ['']])('declines when %j is typed', async typed => {
 		const world = shopWorld();
-		const {code, stderr} = await cli(['rollback', ...shop], {world, terminal: true, typed: [typed]});
+		const {code, stderr} = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: [typed]});
 		expect(code).toBe(130);
 		expect(stderr).toContain('Nothing was run.');
 		expect(newest(world)).toEqual(untouched);
@@ -141,23 +141,23 @@ describe('on a terminal', () => {
 
 	it('asks for the context first where one of them looks like production', async () => {
 		const world = shopWorld();
-		const {cluster, place} = world.session;
-		const session = {place: {...place, context: 'prod-eu'}, cluster: {...cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
-		const declined = await cli(['rollback', ...shop], {world, session, terminal: true, typed: [five]});
+		const {cluster, location: place} = world.session;
+		const session = {location: {...place, context: 'prod-eu'}, cluster: {...cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
+		const declined = await cli(['rollback', ...shop], {backend: world, session, terminal: true, typed: [five]});
 		expect(declined.code).toBe(130);
 		expect(declined.stderr).toContain('type the name of the context');
 		expect(newest(world)).toEqual(untouched);
 	});
 
 	it('asks at Ctrl-C, stops after the release that is being done, and goes on with the rest when run again', async () => {
-		const {world, key} = pressedAt('db');
-		const stopped = await cli(['rollback', ...shop], {world, key, terminal: true, typed: [five, 'stop']});
+		const {backend: world, key} = pressedAt('db');
+		const stopped = await cli(['rollback', ...shop], {backend: world, key, terminal: true, typed: [five, 'stop']});
 		expect(stopped.code).toBe(130);
 		expect(stopped.stderr).toContain('shop/db is being done. Once its records are saved it comes to its end, whatever you answer.');
 		expect(stopped.stderr).toContain('2 of 5 releases are rolled back; 3 were not run.');
 		expect(stopped.stderr).toContain('Running the same group again goes on with what is left.');
 		expect(newest(world)).toEqual(['3 failed', '3 failed', '3 failed', '4 deployed', '4 deployed']);
-		const again = await cli(['rollback', ...shop], {world, terminal: true, typed: ['3 releases in shop']});
+		const again = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: ['3 releases in shop']});
 		expect(again.code).toBe(0);
 		expect(again.stdout).toContain('Skipped\n  shop/cache: revision 4 is a rollback to 2 already, and deployed\n');
 		expect(again.stdout).toContain('This goes on with the run that began at ');
@@ -165,8 +165,8 @@ describe('on a terminal', () => {
 	});
 
 	it('goes on at Ctrl-C where that is wanted', async () => {
-		const {world, key} = pressedAt('db');
-		const {code, stderr} = await cli(['rollback', ...shop], {world, key, terminal: true, typed: [five, '']});
+		const {backend: world, key} = pressedAt('db');
+		const {code, stderr} = await cli(['rollback', ...shop], {backend: world, key, terminal: true, typed: [five, '']});
 		expect(code).toBe(0);
 		expect(stderr).toContain('Going on.');
 		expect(newest(world)).toEqual(rolledBack);
@@ -183,8 +183,8 @@ describe('in a script', () => {
 
 	it('runs the group that was looked at, and gives what became of each', async () => {
 		const world = shopWorld();
-		const {digest, confirm} = await planOf(['rollback', ...shop], {world});
-		const {code, stdout} = await cli(['rollback', ...shop, '--confirm', confirm, '--digest', digest.slice(0, 16), '-o', 'json'], {world});
+		const {digest, confirm} = await planOf(['rollback', ...shop], {backend: world});
+		const {code, stdout} = await cli(['rollback', ...shop, '--confirm', confirm, '--digest', digest.slice(0, 16), '-o', 'json'], {backend: world});
 		expect(code).toBe(0);
 		expect(JSON.parse(stdout)).toMatchObject({
 			plan: {digest, verdict: 'go'},
@@ -196,8 +196,8 @@ describe('in a script', () => {
 	it('exits 9 where one failed, with what it blocked, and 0 when it is run again', async () => {
 		const broken = new Set(['api']);
 		const world = shopWorld({broken});
-		const {digest} = await planOf(['rollback', ...shop], {world});
-		const failed = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest, '-o', 'json'], {world});
+		const {digest} = await planOf(['rollback', ...shop], {backend: world});
+		const failed = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest, '-o', 'json'], {backend: world});
 		expect(failed.code).toBe(9);
 		expect(failed.stderr).toContain('shop/api failed: The rollback of api to 2 failed: Helm ended with code 1: timed out waiting for the condition');
 		expect(JSON.parse(failed.stdout)).toMatchObject({outcome: {releases: [
@@ -208,35 +208,35 @@ describe('in a script', () => {
 			{state: 'blocked', why: 'it comes after shop/api, which failed', outcome: null},
 		]}});
 		broken.delete('api');
-		const left = await planOf(['rollback', ...shop], {world});
+		const left = await planOf(['rollback', ...shop], {backend: world});
 		expect(left).toMatchObject({confirm: '2 releases in shop', releases: [{skip: expect.any(String) as string, plan: null}, {}, {}, {skip: null}, {skip: null}]});
-		const again = await cli(['rollback', ...shop, '--confirm', left.confirm, '--digest', left.digest], {world});
+		const again = await cli(['rollback', ...shop, '--confirm', left.confirm, '--digest', left.digest], {backend: world});
 		expect(again.code).toBe(0);
 		expect(newestOf(world, 'api')).toBe('5 deployed');
 		expect(newestOf(world, 'web')).toBe('4 deployed');
-		const nothing = await cli(['rollback', ...shop.map(name => `${name}@2`), '--confirm', five, '--digest', digest], {world});
+		const nothing = await cli(['rollback', ...shop.map(name => `${name}@2`), '--confirm', five, '--digest', digest], {backend: world});
 		expect(nothing).toMatchObject({code: 0, stdout: expect.stringContaining('Nothing is left to do') as string});
 	});
 
 	it('exits 7 for the digest of another state, and 2 for other words', async () => {
 		const world = shopWorld();
-		const {digest} = await planOf(['rollback', ...shop], {world});
-		expect(await cli(['rollback', ...shop, '--confirm', five, '--digest', '0123456789abcdef'], {world})).toMatchObject({code: 7});
-		expect(await cli(['rollback', ...shop.slice(1), '--confirm', five, '--digest', digest], {world})).toMatchObject({code: 7});
-		expect(await cli(['rollback', ...shop, '--confirm', '5 releases', '--digest', digest], {world})).toMatchObject({code: 2});
+		const {digest} = await planOf(['rollback', ...shop], {backend: world});
+		expect(await cli(['rollback', ...shop, '--confirm', five, '--digest', '0123456789abcdef'], {backend: world})).toMatchObject({code: 7});
+		expect(await cli(['rollback', ...shop.slice(1), '--confirm', five, '--digest', digest], {backend: world})).toMatchObject({code: 7});
+		expect(await cli(['rollback', ...shop, '--confirm', '5 releases', '--digest', digest], {backend: world})).toMatchObject({code: 2});
 		expect(newest(world)).toEqual(untouched);
 	});
 
 	it('wants the context confirmed too where one of them looks like production', async () => {
 		const world = shopWorld();
 		const session = {cluster: {...world.session.cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
-		const {digest} = await planOf(['rollback', ...shop], {world, session});
+		const {digest} = await planOf(['rollback', ...shop], {backend: world, session});
 		const confirmed = ['rollback', ...shop, '--confirm', five, '--digest', digest];
-		const without = await cli(confirmed, {world, session});
+		const without = await cli(confirmed, {backend: world, session});
 		expect(without).toMatchObject({code: 2, stderr: expect.stringContaining('--confirm-context prod-eu') as string});
-		expect(await cli([...confirmed, '--confirm-context', 'prod-us'], {world, session})).toMatchObject({code: 2});
+		expect(await cli([...confirmed, '--confirm-context', 'prod-us'], {backend: world, session})).toMatchObject({code: 2});
 		expect(newest(world)).toEqual(untouched);
-		const right = await cli([...confirmed, '--confirm-context', 'prod-eu'], {world, session});
+		const right = await cli([...confirmed, '--confirm-context', 'prod-eu'], {backend: world, session});
 		expect(right.stderr).not.toContain('looks like production');
 	});
 
@@ -256,9 +256,9 @@ describe('in a script', () => {
 	});
 
 	it('stops after the release that is being done when it is interrupted', async () => {
-		const {world, key} = pressedAt('db');
-		const {digest} = await planOf(['rollback', ...shop], {world});
-		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest], {world, key});
+		const {backend: world, key} = pressedAt('db');
+		const {digest} = await planOf(['rollback', ...shop], {backend: world});
+		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest], {backend: world, key});
 		expect(code).toBe(130);
 		expect(stderr).toContain('Nothing further is begun.');
 		expect(newestOf(world, 'db')).toBe('4 deployed');

@@ -1,6 +1,6 @@
 /** The config file's policy in plans and verdicts: what is shown, where it is from, and what Helm is run with. */
 import {describe, expect, it} from 'vitest';
-import {configOf} from '../../../source/core/config/config-of.ts';
+import {parseConfigBytes} from '../../../source/core/config/config-of.ts';
 import type {Config} from '../../../source/core/config/types.ts';
 import {configMaps, type Told} from '../../core/plan/release.ts';
 import {worldOf} from '../../use-cases/rollback-world.ts';
@@ -16,7 +16,7 @@ const failed: readonly Told[] = [
 const ofFlux: readonly Told[] = failed.map(told => ({...told, labels: {'helm.toolkit.fluxcd.io/name': 'web'}}));
 
 const configFrom = (text: string): Config => {
-	const read = configOf(new TextEncoder().encode(text), '/home/ada/.config/helm-triage/config.yaml');
+	const read = parseConfigBytes(new TextEncoder().encode(text), '/home/ada/.config/helm-triage/config.yaml');
 	if (!read.ok) {
 		throw new Error(read.problem.message);
 	}
@@ -24,9 +24,9 @@ const configFrom = (text: string): Config => {
 	return read.value;
 };
 
-type Call = {readonly config: string; readonly told?: readonly Told[]};
+type Call = {readonly config: string; readonly formatted?: readonly Told[]};
 
-const cli = async (line: readonly string[], {config, told = failed}: Call) => cliOn(line, {session: {...worldOf(told).session, config: configFrom(config)}});
+const cli = async (line: readonly string[], {config, formatted: told = failed}: Call) => cliOn(line, {session: {...worldOf(told).session, config: configFrom(config)}});
 
 type Plan = {
 	readonly reasons: ReadonlyArray<{readonly code: string; readonly message: string}>;
@@ -102,11 +102,11 @@ describe('a plan', () => {
 	});
 
 	it('does not apply the file to what Flux manages, and says who does', async () => {
-		const {policy, notes, reasons} = await planOf([], {config: team, told: ofFlux});
+		const {policy, notes, reasons} = await planOf([], {config: team, formatted: ofFlux});
 		expect(reasons.map(({code}) => code)).toContain('owned-elsewhere');
 		expect(Object.values(policy).every(({source}) => source === 'built-in')).toBe(true);
 		expect(notes.find(note => note.includes('does not apply'))).toMatch(/^The policy in \/home\/ada\/\.config\/helm-triage\/config\.yaml does not apply: Flux manages this release/v);
-		const other = await planOf(['--timeout=5s'], {config: 'releases: [{match: {name: other}, timeout: 1m}]', told: ofFlux});
+		const other = await planOf(['--timeout=5s'], {config: 'releases: [{match: {name: other}, timeout: 1m}]', formatted: ofFlux});
 		expect(other.policy['timeout']).toEqual({value: 5, source: 'flag', from: 'flag --timeout'});
 		expect(other.notes.filter(note => note.includes('does not apply'))).toEqual([]);
 	});
@@ -128,12 +128,12 @@ describe('a verdict', () => {
 
 	it('calls no lock stale before three timeouts of the policy have passed', async () => {
 		const verdictIn = async (config: string, told = stuck): Promise<string> => {
-			const {stdout} = await cli(['triage', 'web', '-o', 'json'], {config, told});
+			const {stdout} = await cli(['triage', 'web', '-o', 'json'], {config, formatted: told});
 			return (JSON.parse(stdout) as {verdict: string}).verdict;
 		};
 
 		const lockIn = async (config: string): Promise<unknown> => {
-			const {stdout} = await cli(['history', 'web', '-o', 'json'], {config, told: stuck});
+			const {stdout} = await cli(['history', 'web', '-o', 'json'], {config, formatted: stuck});
 			return (JSON.parse(stdout) as {lock: unknown}).lock;
 		};
 
@@ -142,7 +142,7 @@ describe('a verdict', () => {
 		expect(await lockIn('release: {timeout: 30m}')).toMatchObject({verdict: 'held'});
 		expect(await verdictIn('release: {timeout: 30m, upgrade: {timeout: 10m}}')).not.toBe('held');
 		expect(await verdictIn('release: {timeout: 30m, upgrade: {timeout: 10m}}', [failed[0]!, failed[1]!, {...failed[2]!, status: 'pending-rollback', description: 'Rollback to 1'}])).toBe('held');
-		const {reasons} = await planOf([], {config: 'release: {timeout: 30m}', told: stuck});
+		const {reasons} = await planOf([], {config: 'release: {timeout: 30m}', formatted: stuck});
 		expect(reasons).toMatchObject([{code: 'lock-not-stale', message: expect.stringContaining('(three times the timeout of 30 min that the policy sets: config.yaml:1 release.timeout)') as string}]);
 	});
 

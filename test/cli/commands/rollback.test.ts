@@ -1,6 +1,6 @@
 /** `rollback` from the command line, on a cluster in memory: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
-import {runEvery} from '../../../source/cli/every-command.ts';
+import {runWithAllCommands} from '../../../source/cli/every-command.ts';
 import {ok} from '../../../source/core/problem/problem.ts';
 import type {Session} from '../../../source/ports/session.ts';
 import {configMaps, marks, objectOf, type Told} from '../../core/plan/release.ts';
@@ -17,10 +17,10 @@ const stuck: readonly Told[] = [
 const young: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}];
 const failed: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'failed'}];
 
-type Call = HostOptions & {readonly world?: RollbackWorld; readonly session?: Partial<Session>};
+type Call = HostOptions & {readonly backend?: RollbackWorld; readonly session?: Partial<Session>};
 
 /** Runs the command line on a world. */
-const cli = async (line: readonly string[], {world = worldOf(stuck), session = {}, ...options}: Call = {}) => cliOn(['rollback', ...line], {session: {...world.session, ...session}}, options);
+const cli = async (line: readonly string[], {backend: world = worldOf(stuck), session = {}, ...options}: Call = {}) => cliOn(['rollback', ...line], {session: {...world.session, ...session}}, options);
 
 const planOf = async (line: readonly string[], call?: Call): Promise<Record<string, unknown>> => {
 	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], call);
@@ -39,7 +39,7 @@ const done = ['1 superseded', '2 superseded', '3 pending-upgrade', '4 deployed']
 describe('--dry-run', () => {
 	it('prints the plan and exits 0 for go', async () => {
 		const world = worldOf(stuck);
-		const {code, stdout} = await cli(['web', '--dry-run'], {world});
+		const {code, stdout} = await cli(['web', '--dry-run'], {backend: world});
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 3)).toEqual(['kind › shop › web', 'Roll back from 3 to 2: GO', expect.stringMatching(/^digest [0-9a-f]{16}$/v) as string]);
 		expect(stdout).toContain('     helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s\n');
@@ -113,7 +113,7 @@ describe('--dry-run', () => {
 				rest: {data: {password: 'b2xkLXBhc3N3b3Jk'}},
 			}],
 		});
-		const plan = await planOf(['web', '1'], {world});
+		const plan = await planOf(['web', '1'], {backend: world});
 		const [object] = plan['objects'] as ReadonlyArray<{readonly fields: ReadonlyArray<Record<string, unknown>>}>;
 		expect(object).toMatchObject({address: 'Secret/shop/keys', change: 'patch', owner: 'shop/web', uid: 'uid-keys', refusal: null});
 		const [field] = object!.fields;
@@ -121,7 +121,7 @@ describe('--dry-run', () => {
 			path: 'data.password', outcome: 'restored', manager: 'kubectl-edit', operation: 'Update', subresource: null, time: '2026-11-02T03:05:00Z', writer: 'kubectl edit', taken: false,
 		});
 		expect(field!['live']).not.toBe(field!['wanted']);
-		const {stdout} = await cli(['web', '1', '--dry-run'], {world});
+		const {stdout} = await cli(['web', '1', '--dry-run'], {backend: world});
 		expect(stdout).toContain('    - data.password: ');
 		expect(stdout).toContain('changed; held by kubectl edit, 2026-11-02T03:05:00Z');
 		expect(JSON.stringify(plan) + stdout).not.toMatch(/bmV3LXBhc3N3b3Jk|b2xkLXBhc3N3b3Jk|new-password|old-password/v);
@@ -140,10 +140,10 @@ describe('--dry-run', () => {
 	});
 
 	it('stops at a lock that may be held', async () => {
-		const {code, stdout} = await cli(['web', '--dry-run'], {world: worldOf(young)});
+		const {code, stdout} = await cli(['web', '--dry-run'], {backend: worldOf(young)});
 		expect(code).toBe(3);
 		expect(stdout).toContain('lock-not-stale');
-		const lifted = await cli(['web', '--dry-run', '--client-dead', 'it was me'], {world: worldOf(young)});
+		const lifted = await cli(['web', '--dry-run', '--client-dead', 'it was me'], {backend: worldOf(young)});
 		expect(lifted.code).toBe(0);
 	});
 });
@@ -151,7 +151,7 @@ describe('--dry-run', () => {
 describe('on a terminal', () => {
 	it('asks for the release\'s name, runs Helm, and shows history before and after', async () => {
 		const world = worldOf(stuck);
-		const {code, stdout, stderr} = await cli(['web'], {world, terminal: true, typed: ['web']});
+		const {code, stdout, stderr} = await cli(['web'], {backend: world, terminal: true, typed: ['web']});
 		expect(code).toBe(0);
 		expect(stderr).toContain('kind › shop › web: type the name of the release to roll back to 2: ');
 		expect(stdout).toMatch(/helm \| Rollback was a success! Happy Helming!\n\nBefore\n[\s\S]*pending-upgrade[\s\S]*\nAfter\n[\s\S]*Rollback to 2/v);
@@ -161,7 +161,7 @@ describe('on a terminal', () => {
 
 	it.each([[['wrong']], [['']], [[]]])('declines when %j is typed', async typed => {
 		const world = worldOf(stuck);
-		const {code, stderr} = await cli(['web'], {world, terminal: true, typed});
+		const {code, stderr} = await cli(['web'], {backend: world, terminal: true, typed});
 		expect(code).toBe(130);
 		expect(stderr).toContain('Nothing was run.');
 		expect(ledgerOf(world)).toHaveLength(3);
@@ -169,9 +169,9 @@ describe('on a terminal', () => {
 
 	it('asks for the context first where it looks like production', async () => {
 		const world = worldOf(stuck);
-		const {cluster, place} = world.session;
-		const production = {place: {...place, context: 'prod-eu'}, cluster: {...cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
-		const declined = await cli(['web'], {world, session: production, terminal: true, typed: ['web']});
+		const {cluster, location: place} = world.session;
+		const production = {location: {...place, context: 'prod-eu'}, cluster: {...cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
+		const declined = await cli(['web'], {backend: world, session: production, terminal: true, typed: ['web']});
 		expect(declined.code).toBe(130);
 		expect(declined.stderr).toContain('type the name of the context');
 		expect(declined.stderr).toContain('That is not the name of the context.');
@@ -200,7 +200,7 @@ describe('on a terminal', () => {
 				host.stop('interrupted');
 			}
 		}}};
-		const code = await runEvery(['rollback', 'web'], stopping, oneWorld(() => ({...world.session, ...slow})));
+		const code = await runWithAllCommands(['rollback', 'web'], stopping, oneWorld(() => ({...world.session, ...slow})));
 		expect(code).toBe(130);
 		expect(seen).toEqual(['interrupted']);
 		expect(host.written.stderr).toContain('Interrupting it leaves the release locked (pending-rollback).');
@@ -217,8 +217,8 @@ describe('in a script', () => {
 
 	it('runs a plan that was looked at, by the beginning of its digest', async () => {
 		const world = worldOf(stuck);
-		const digest = await digestOf(['web'], {world});
-		const {code, stdout} = await cli(['web', '--confirm', 'web', '--digest', digest.slice(0, 16), '-o', 'json'], {world});
+		const digest = await digestOf(['web'], {backend: world});
+		const {code, stdout} = await cli(['web', '--confirm', 'web', '--digest', digest.slice(0, 16), '-o', 'json'], {backend: world});
 		expect(code).toBe(0);
 		expect(JSON.parse(stdout)).toMatchObject({
 			plan: {verdict: 'go', digest},
@@ -229,7 +229,7 @@ describe('in a script', () => {
 
 	it('refuses a digest of another state', async () => {
 		const world = worldOf(stuck);
-		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {world});
+		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {backend: world});
 		expect(code).toBe(7);
 		expect(stderr).toContain('Nothing was run.');
 		expect(ledgerOf(world)).toHaveLength(3);
@@ -237,11 +237,11 @@ describe('in a script', () => {
 
 	it('says moved, not stop, where a confirmed plan ran already and nothing is left to roll back', async () => {
 		const world = worldOf(stuck);
-		const planned = await cli(['web', '2', '--dry-run', '-o', 'json'], {world});
+		const planned = await cli(['web', '2', '--dry-run', '-o', 'json'], {backend: world});
 		const {plan: {digest}} = JSON.parse(planned.stdout) as {plan: {digest: string}};
 		const confirmed = ['web', '2', '--confirm', 'web', '--digest', digest];
-		expect(await cli(confirmed, {world})).toMatchObject({code: 0});
-		expect(await cli(confirmed, {world})).toMatchObject({code: 7});
+		expect(await cli(confirmed, {backend: world})).toMatchObject({code: 0});
+		expect(await cli(confirmed, {backend: world})).toMatchObject({code: 7});
 		expect(ledgerOf(world)).toHaveLength(4);
 	});
 
@@ -259,8 +259,8 @@ describe('in a script', () => {
 
 	it('refuses the name of another release', async () => {
 		const world = worldOf(stuck);
-		const digest = await digestOf(['web'], {world});
-		const {code} = await cli(['web', '--confirm', 'wep', '--digest', digest], {world});
+		const digest = await digestOf(['web'], {backend: world});
+		const {code} = await cli(['web', '--confirm', 'wep', '--digest', digest], {backend: world});
 		expect(code).toBe(2);
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
@@ -268,14 +268,14 @@ describe('in a script', () => {
 	it('wants the context confirmed too where it looks like production', async () => {
 		const world = worldOf(stuck);
 		const session = {cluster: {...world.session.cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
-		const digest = await digestOf(['web'], {world, session});
+		const digest = await digestOf(['web'], {backend: world, session});
 		const confirmation = ['web', '--confirm', 'web', '--digest', digest];
-		const without = await cli(confirmation, {world, session});
+		const without = await cli(confirmation, {backend: world, session});
 		expect(without.code).toBe(2);
 		expect(without.stderr).toContain('--confirm-context prod-eu');
-		const wrong = await cli([...confirmation, '--confirm-context', 'prod-us'], {world, session});
+		const wrong = await cli([...confirmation, '--confirm-context', 'prod-us'], {backend: world, session});
 		expect(wrong.code).toBe(2);
-		const right = await cli([...confirmation, '--confirm-context', 'prod-eu'], {world, session});
+		const right = await cli([...confirmation, '--confirm-context', 'prod-eu'], {backend: world, session});
 		expect(right.stderr).not.toContain('looks like production');
 	});
 
@@ -288,8 +288,8 @@ describe('in a script', () => {
 				return ok({exitCode: 1, signal: null, output: '', outputFile: null});
 			},
 		}};
-		const digest = await digestOf(['web'], {world, session});
-		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {world, session});
+		const digest = await digestOf(['web'], {backend: world, session});
+		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend: world, session});
 		expect(code).toBe(9);
 		expect(stderr).toContain('The rollback of web to 2 failed: Helm ended with code 1:');
 		expect(stderr).toContain('helm-triage triage shop/web');
@@ -299,8 +299,8 @@ describe('in a script', () => {
 
 	it('does not run while a reason stands', async () => {
 		const world = worldOf(young);
-		const digest = await digestOf(['web'], {world});
-		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {world});
+		const digest = await digestOf(['web'], {backend: world});
+		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend: world});
 		expect(code).toBe(3);
 		expect(stderr).toContain('lock-not-stale');
 		expect(ledgerOf(world)).toHaveLength(3);
@@ -309,8 +309,8 @@ describe('in a script', () => {
 	it('takes the word that a client is dead, and writes it down', async () => {
 		const world = worldOf(young);
 		const line = ['web', '--client-dead', 'the runner was evicted'];
-		const digest = await digestOf(line, {world});
-		const {code} = await cli([...line, '--confirm', 'web', '--digest', digest], {world});
+		const digest = await digestOf(line, {backend: world});
+		const {code} = await cli([...line, '--confirm', 'web', '--digest', digest], {backend: world});
 		expect(code).toBe(0);
 		expect(world.memory.files.journalled[0]).toMatchObject({action: 'client-dead', reason: 'the runner was evicted'});
 	});
@@ -333,7 +333,7 @@ describe('where nothing may be changed', () => {
 
 	it('exits 2 when there is no Helm to run and nothing else stands against it', async () => {
 		const world = worldOf(stuck, {helmVersion: null});
-		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {world});
+		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {backend: world});
 		expect(code).toBe(2);
 		expect(stderr).toContain('No Helm was found.');
 		expect(stdout).toContain('helm rollback web 2 ');

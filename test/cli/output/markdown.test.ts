@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {bullets, code, inline, markdownTable} from '../../../source/cli/output/markdown.ts';
-import {words, type Shown} from '../../../source/core/text/shown.ts';
+import {formatMarkdownList, formatMarkdownCodeBlock, escapeMarkdownInline, renderSafeMarkdownTable} from '../../../source/cli/output/markdown.ts';
+import {safeLiteral, type SafeText} from '../../../source/core/text/shown.ts';
 
-const told = (text: string): Shown => text as Shown;
+const told = (text: string): SafeText => text as SafeText;
 
 describe('Markdown', () => {
 	it.each([
@@ -17,16 +17,16 @@ describe('Markdown', () => {
 		['two\nlines\t here ', 'two lines here'],
 		[String.raw`a\b`, String.raw`a\\b`],
 	])('takes nothing of %j for a mark', (text, expected) => {
-		expect(inline(told(text))).toBe(expected);
+		expect(escapeMarkdownInline(told(text))).toBe(expected);
 	});
 
 	it('has a fence around commands that none of them ends', () => {
-		expect(code([told('echo ```')])).toBe('````sh\necho ```\n````');
-		expect(code([told('helm list')])).toBe('```sh\nhelm list\n```');
+		expect(formatMarkdownCodeBlock([told('echo ```')])).toBe('````sh\necho ```\n````');
+		expect(formatMarkdownCodeBlock([told('helm list')])).toBe('```sh\nhelm list\n```');
 	});
 
 	it('has tables and lists', () => {
-		expect(markdownTable([words('A'), words('B')], [[words('1'), words('2')]])).toBe('| A | B |\n| --- | --- |\n| 1 | 2 |');
-		expect(bullets([words('a'), words('b')])).toBe('- a\n- b');
+		expect(renderSafeMarkdownTable([safeLiteral('A'), safeLiteral('B')], [[safeLiteral('1'), safeLiteral('2')]])).toBe('| A | B |\n| --- | --- |\n| 1 | 2 |');
+		expect(formatMarkdownList([safeLiteral('a'), safeLiteral('b')])).toBe('- a\n- b');
 	});
 });

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {createOutput} from '../../../source/cli/output/output.ts';
 import {fail, ok} from '../../../source/core/problem/problem.ts';
-import {words} from '../../../source/core/text/shown.ts';
-import type {Steps} from '../../../source/ports/step.ts';
+import {safeLiteral} from '../../../source/core/text/shown.ts';
+import type {AsyncTask} from '../../../source/ports/step.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {plainRedactor} from './plain-redactor.ts';
 
@@ -14,8 +14,8 @@ const make = (options: HostOptions = {}) => {
 describe('the writer', () => {
 	it('puts data on standard output, one line break at its end', () => {
 		const {output, written} = make();
-		output.print(words('one'));
-		output.print(words('two\n'));
+		output.print(safeLiteral('one'));
+		output.print(safeLiteral('two\n'));
 		expect(written).toEqual({stdout: 'one\ntwo\n', stderr: ''});
 	});
 
@@ -65,7 +65,7 @@ describe('progress', () => {
 	type Gate = {readonly promise: Promise<void>; readonly resolve: () => void};
 	const gate = (): Gate => Promise.withResolvers<undefined>() as unknown as Gate;
 
-	async function * work(opened: Gate): Steps<string> {
+	async function * work(opened: Gate): AsyncTask<string> {
 		yield {kind: 'progress', what: 'reading records', done: 3, total: 12};
 		await opened.promise;
 		yield {kind: 'progress', what: 'reading records', done: 4, total: null};

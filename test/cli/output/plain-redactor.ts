@@ -1,5 +1,5 @@
 import type {Redactor} from '../../../source/core/redact/redactor.ts';
-import type {Shown} from '../../../source/core/text/shown.ts';
+import type {SafeText} from '../../../source/core/text/shown.ts';
 
 const nothing = (): void => undefined;
 
@@ -9,7 +9,7 @@ export const plainRedactor = (secret: string): Redactor => ({
 	learnJson: nothing,
 	learn: nothing,
 	keep: nothing,
-	text: text => text.replaceAll(secret, '⟨#0001⟩') as Shown,
+	text: text => text.replaceAll(secret, '⟨#0001⟩') as SafeText,
 	yaml: text => text.replaceAll(secret, '⟨#0001⟩'),
 	json: value => value,
 	fingerprint: () => '⟨#0001⟩',

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {globalFlags, outputFlag} from '../../../source/cli/parse/global-flags.ts';
+import {globalFlags, createOutputFlag} from '../../../source/cli/parse/global-flags.ts';
 import {parseFlags, splitCommand} from '../../../source/cli/parse/parse-flags.ts';
-import {optionalChoice, valued, yes} from '../../../source/core/command/flags.ts';
+import {defineOptionalChoiceFlag, defineValueFlag, defineBooleanFlag} from '../../../source/core/command/flags.ts';
 
-const known = [...globalFlags, outputFlag(['table', 'json']), yes('no-hooks', 'no hooks'), valued('acknowledge CODE', 'list', 'lift a stop'), optionalChoice('wait', ['watcher', 'legacy'], 'watcher', 'how to wait')];
+const known = [...globalFlags, createOutputFlag(['table', 'json']), defineBooleanFlag('no-hooks', 'no hooks'), defineValueFlag('acknowledge CODE', 'list', 'lift a stop'), defineOptionalChoiceFlag('wait', ['watcher', 'legacy'], 'watcher', 'how to wait')];
 const commands = ['list', 'history', 'show'];
 
 const parse = (...tokens: string[]) => {
@@ -27,7 +27,7 @@ describe('one spelling for all', () => {
 		[['-An', 'payments']],
 		[['-n', 'shop', '--namespace=payments']],
 	])('%j', tokens => {
-		const {words, flags} = parse('api', ...tokens);
+		const {positionals: words, flags} = parse('api', ...tokens);
 		expect(words).toEqual(['api']);
 		expect(flags.text('namespace')).toBe('payments');
 	});
@@ -39,7 +39,7 @@ describe('one spelling for all', () => {
 		[['--wait', '-n', 'shop', 'api'], 'watcher'],
 		[['api'], null],
 	])('%j: a value that may be left out is none of the next word', (tokens, wait) => {
-		const {words, flags} = parse(...tokens);
+		const {positionals: words, flags} = parse(...tokens);
 		expect(words).toEqual(['api']);
 		expect(flags.text('wait')).toBe(wait);
 	});
@@ -61,12 +61,12 @@ describe('one spelling for all', () => {
 
 	it('reads switches, also where their name begins with no', () => {
 		const {flags} = parse('--no-hooks', '--no-color=false', '--read-only=true', '-A');
-		expect(flags.yes('no-hooks')).toBe(true);
-		expect(flags.yes('no-color')).toBe(false);
+		expect(flags.isSet('no-hooks')).toBe(true);
+		expect(flags.isSet('no-color')).toBe(false);
 		expect(flags.given('no-color')).toBe(true);
-		expect(flags.yes('read-only')).toBe(true);
-		expect(flags.yes('all-namespaces')).toBe(true);
-		expect(flags.yes('demo')).toBe(false);
+		expect(flags.isSet('read-only')).toBe(true);
+		expect(flags.isSet('all-namespaces')).toBe(true);
+		expect(flags.isSet('demo')).toBe(false);
 		expect(flags.given('demo')).toBe(false);
 	});
 
@@ -87,13 +87,13 @@ describe('one spelling for all', () => {
 	});
 
 	it('takes everything after -- for words', () => {
-		const {words, flags} = parse('one', '-A', '--', '--demo', '-n');
+		const {positionals: words, flags} = parse('one', '-A', '--', '--demo', '-n');
 		expect(words).toEqual(['one', '--demo', '-n']);
-		expect(flags.yes('demo')).toBe(false);
+		expect(flags.isSet('demo')).toBe(false);
 	});
 
 	it('takes a lone dash for a word', () => {
-		const {words} = parse('-', '-A');
+		const {positionals: words} = parse('-', '-A');
 		expect(words).toEqual(['-']);
 	});
 });

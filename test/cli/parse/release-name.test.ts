@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {parseRelease} from '../../../source/cli/parse/release-name.ts';
+import {parseReleaseArgument} from '../../../source/cli/parse/release-name.ts';
 import {fail, ok} from '../../../source/core/problem/problem.ts';
 
-const parse = (word: string, namespace: string | null = null, revisions = true) => parseRelease(word, {namespace, revisions});
+const parse = (word: string, namespace: string | null = null, revisions = true) => parseReleaseArgument(word, {namespace, revisions});
 
 describe('how a release is named', () => {
 	it.each([

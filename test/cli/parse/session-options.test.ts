@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {globalFlags} from '../../../source/cli/parse/global-flags.ts';
 import {parseFlags} from '../../../source/cli/parse/parse-flags.ts';
-import {sessionOptions} from '../../../source/cli/parse/session-options.ts';
+import {parseSessionOptions} from '../../../source/cli/parse/session-options.ts';
 
 const optionsOf = (...tokens: string[]) => {
 	const parsed = parseFlags(tokens, globalFlags, '');
@@ -10,7 +10,7 @@ const optionsOf = (...tokens: string[]) => {
 		throw new Error(parsed.problem.message);
 	}
 
-	return sessionOptions(parsed.value.flags, {HELM_DRIVER: 'configmap'});
+	return parseSessionOptions(parsed.value.flags, {HELM_DRIVER: 'configmap'});
 };
 
 describe('what a session is made from', () => {

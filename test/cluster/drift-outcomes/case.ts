@@ -1,6 +1,6 @@
-import {valueAt} from '../../../source/core/drift/fields/steps.ts';
+import {lookupField} from '../../../source/core/drift/fields/steps.ts';
 import type {FieldPath} from '../../../source/core/drift/path.ts';
-import type {ChangeWord} from '../../../source/core/drift/types.ts';
+import type {DriftChangeType} from '../../../source/core/drift/types.ts';
 import {isMapping} from '../../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {Trial} from '../harness/trial.ts';
@@ -11,7 +11,7 @@ export type Document = Readonly<Record<string, JsonValue>> & {readonly kind: str
 /** A difference that is looked at, and the manager that must be blamed for it. */
 export type Looked = {
 	readonly path: FieldPath;
-	readonly change: ChangeWord;
+	readonly change: DriftChangeType;
 	/** Null where a field was taken away, which leaves no trace. */
 	readonly manager: string | null;
 };
@@ -26,7 +26,7 @@ export type Case = {
 	readonly edits: readonly Edit[];
 	/** Done by anything else. */
 	readonly act: ((trial: Trial) => Promise<void>) | null;
-	readonly looked: readonly Looked[];
+	readonly searched: readonly Looked[];
 };
 
 /** A document out of its kind, its name, and the rest, metadata included. */
@@ -40,17 +40,17 @@ export const object = (apiVersion: string, kind: string, name: string, {metadata
 /** What a case does by `kubectl edit`: every edited field is looked at. */
 const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[] => edits.map(([path, ...values]) => ({
 	path: path as FieldPath,
-	change: values.length === 0 ? 'missing' : (valueAt(document, path as FieldPath) === null ? 'extra' : 'changed'),
+	change: values.length === 0 ? 'missing' : (lookupField(document, path as FieldPath) === null ? 'extra' : 'changed'),
 	manager: values.length === 0 ? null : 'kubectl-edit',
 }));
 
 /** An object that is edited by hand; each edit is a difference that is looked at, unless `looked` says which. */
-export const edited = (second: Document, edits: readonly Edit[], more: {readonly first?: Document | null; readonly looked?: readonly Looked[]} = {}): Case => ({
+export const edited = (second: Document, edits: readonly Edit[], more: {readonly first?: Document | null; readonly searched?: readonly Looked[]} = {}): Case => ({
 	first: more.first === undefined ? second : more.first,
 	second,
 	edits,
 	act: null,
-	looked: more.looked ?? lookedOf(second, edits),
+	searched: more.searched ?? lookedOf(second, edits),
 });
 
 /** An object to which something else happens. */
@@ -59,11 +59,11 @@ export const acted = (second: Document | null, act: (trial: Trial) => Promise<vo
 	second,
 	edits: [],
 	act,
-	looked,
+	searched: looked,
 });
 
 /** A step to the list's item of a name. */
 export const named = (name: string): {readonly keys: ReadonlyArray<readonly [string, string]>} => ({keys: [['name', name]]});
 
 /** A difference to look at. */
-export const look = (change: ChangeWord, manager: string | null, ...path: FieldPath): Looked => ({path, change, manager});
+export const look = (change: DriftChangeType, manager: string | null, ...path: FieldPath): Looked => ({path, change, manager});

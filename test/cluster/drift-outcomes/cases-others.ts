@@ -40,7 +40,7 @@ export const otherCases: readonly Case[] = [
 		[['spec', 'ports', {keys: [['port', 80]]}, 'targetPort'], 8081],
 		[['spec', 'sessionAffinity'], 'ClientIP'],
 	], {
-		looked: [
+		searched: [
 			look('changed', 'kubectl-edit', 'spec', 'type'),
 			look('changed', 'kubectl-edit', 'spec', 'selector', 'app'),
 			look('changed', 'kubectl-edit', 'spec', 'ports', port(80), 'targetPort'),
@@ -49,13 +49,13 @@ export const otherCases: readonly Case[] = [
 	}),
 	edited(service('svc-selector', {}), [[['spec', 'selector', 'zone'], 'a']]),
 	edited(service('svc-port', {}), [[['spec', 'ports', 0, 'port'], 81]], {
-		looked: [look('missing', '*', 'spec', 'ports', port(80)), look('extra', 'kubectl-edit', 'spec', 'ports', port(81))],
+		searched: [look('missing', '*', 'spec', 'ports', port(80)), look('extra', 'kubectl-edit', 'spec', 'ports', port(81))],
 	}),
 	edited(service('svc-named-port', {ports: [{name: 'http', port: 80}, {name: 'admin', port: 90}]}), [[['spec', 'ports', {keys: [['name', 'http']]}, 'port'], 81]], {
-		looked: [look('missing', '*', 'spec', 'ports', port(80)), look('extra', 'kubectl-edit', 'spec', 'ports', port(81))],
+		searched: [look('missing', '*', 'spec', 'ports', port(80)), look('extra', 'kubectl-edit', 'spec', 'ports', port(81))],
 	}),
 	edited(service('svc-other-port', {ports: [{name: 'http', port: 80}]}), [[['spec', 'ports', 0], {name: 'web', port: 81, protocol: 'TCP'}]], {
-		looked: [look('missing', '*', 'spec', 'ports', port(80)), look('extra', 'kubectl-edit', 'spec', 'ports', port(81))],
+		searched: [look('missing', '*', 'spec', 'ports', port(80)), look('extra', 'kubectl-edit', 'spec', 'ports', port(81))],
 	}),
 	acted(service('svc-port-added', {ports: [{name: 'http', port: 80}]}), async trial => {
 		await trial.kubectl(['patch', 'service', 'svc-port-added', '-p', '{"spec":{"ports":[{"name":"debug","port":9090}]}}']);
@@ -69,12 +69,12 @@ export const otherCases: readonly Case[] = [
 		[['spec', 'maxReplicas'], 9],
 		[['spec', 'metrics', 0, 'resource', 'target', 'averageUtilization'], 50],
 	]),
-	edited(autoscaler('hpa-crossed', {maxReplicas: 3}), [[['spec', 'minReplicas'], 4], [['spec', 'maxReplicas'], 10]], {looked: [look('changed', 'kubectl-edit', 'spec', 'maxReplicas')]}),
+	edited(autoscaler('hpa-crossed', {maxReplicas: 3}), [[['spec', 'minReplicas'], 4], [['spec', 'maxReplicas'], 10]], {searched: [look('changed', 'kubectl-edit', 'spec', 'maxReplicas')]}),
 	edited(budget('budget-edited'), [[['spec', 'minAvailable'], 2]]),
-	edited(budget('budget-swapped'), [[['spec', 'minAvailable']], [['spec', 'maxUnavailable'], 1]], {looked: [look('missing', 'kubectl-edit', 'spec', 'minAvailable')]}),
+	edited(budget('budget-swapped'), [[['spec', 'minAvailable']], [['spec', 'maxUnavailable'], 1]], {searched: [look('missing', 'kubectl-edit', 'spec', 'minAvailable')]}),
 
 	edited(object('v1', 'ServiceAccount', 'account', {automountServiceAccountToken: false, metadata: {annotations: {role: 'a'}}}), [[['automountServiceAccountToken'], true], [['metadata', 'annotations', 'role']]], {
-		looked: [look('changed', 'kubectl-edit', 'automountServiceAccountToken'), look('missing', null, 'metadata', 'annotations', 'role')],
+		searched: [look('changed', 'kubectl-edit', 'automountServiceAccountToken'), look('missing', null, 'metadata', 'annotations', 'role')],
 	}),
 	edited(object('rbac.authorization.k8s.io/v1', 'Role', 'role', {rules: [{apiGroups: [''], resources: ['pods'], verbs: ['get']}]}), [[['rules', 0, 'verbs', 1], 'delete']]),
 	acted(object('rbac.authorization.k8s.io/v1', 'RoleBinding', 'binding', {
@@ -95,7 +95,7 @@ export const otherCases: readonly Case[] = [
 		[['spec', 'rules', 0, 'http', 'paths', 0, 'backend', 'service', 'port', 'number'], 81],
 		[['spec', 'tls']],
 	], {
-		looked: [
+		searched: [
 			look('changed', 'kubectl-edit', 'spec', 'ingressClassName'),
 			look('changed', 'kubectl-edit', 'spec', 'rules', 0, 'host'),
 			look('changed', 'kubectl-edit', 'spec', 'rules', 0, 'http', 'paths', 0, 'backend', 'service', 'port', 'number'),
@@ -125,7 +125,7 @@ export const otherCases: readonly Case[] = [
 		first: gadget('gadget', {
 			size: 1, color: 'red', gone: 'x', list: ['z'], items: [{name: 'one', value: 1}],
 		}),
-		looked: [
+		searched: [
 			look('changed', 'kubectl-edit', 'spec', 'color'),
 			look('changed', 'kubectl-edit', 'spec', 'size'),
 			look('missing', 'kubectl-edit', 'spec', 'gone'),
@@ -135,7 +135,7 @@ export const otherCases: readonly Case[] = [
 		],
 	}),
 	edited(gadget('gadget-null', {size: 1, color: null}), [[['spec', 'color'], 'green']]),
-	edited(gadget('gadget-emptied', {box: {a: 1}}), [[['spec', 'box'], {}]], {looked: [look('missing', '*', 'spec', 'box', 'a')]}),
+	edited(gadget('gadget-emptied', {box: {a: 1}}), [[['spec', 'box'], {}]], {searched: [look('missing', '*', 'spec', 'box', 'a')]}),
 	edited(gadget('gadget-deleted-field', {color: 'red', size: 1}), [[['spec', 'size']]]),
 	edited(gadget('gadget-is-new', {color: 'red'}), [[['spec', 'color'], 'green']], {first: null}),
 	acted(gadget('gadget-gone', {color: 'red'}), async trial => {

@@ -23,7 +23,7 @@ const marks = (namespace: string): {readonly labels: Record<string, string>; rea
 export const plainCases: readonly Case[] = [
 	edited(config('cm-edited', {a: '1', b: '2', c: 'new'}), [[['data', 'a'], 'by hand'], [['data', 'b']], [['data', 'd'], 'added'], [['metadata', 'labels', 'team'], 'a']], {
 		first: config('cm-edited', {a: '1', b: '2', c: 'old'}),
-		looked: [
+		searched: [
 			look('changed', 'kubectl-edit', 'data', 'a'),
 			look('missing', 'kubectl-edit', 'data', 'b'),
 			look('extra', 'kubectl-edit', 'data', 'd'),
@@ -73,7 +73,7 @@ export const plainCases: readonly Case[] = [
 	}, [look('changed', 'kubectl-label', 'metadata', 'labels', 'tier')]),
 
 	edited(secret('secret-data', {data: {a: 'b25l', b: 'dHdv'}}), [[['data', 'a'], 'dGhyZWU='], [['data', 'b']]], {
-		looked: [look('changed', 'kubectl-edit', 'data', 'a'), look('missing', 'kubectl-edit', 'data', 'b')],
+		searched: [look('changed', 'kubectl-edit', 'data', 'a'), look('missing', 'kubectl-edit', 'data', 'b')],
 	}),
 	edited(secret('secret-text', {stringData: {a: 'one'}}), [[['data', 'a'], 'dHdv']]),
 	acted(secret('secret-text-patched', {stringData: {a: 'one', b: 'two'}}), async trial => {

@@ -74,7 +74,7 @@ export const workloadCases: readonly Case[] = [
 		[[...container, 'volumeMounts', {keys: [['mountPath', '/etc/web']]}, 'readOnly'], true],
 	], {
 		first: full('every-field', '1.7.0'),
-		looked: [
+		searched: [
 			look('changed', 'kubectl-edit', 'spec', 'replicas'),
 			look('changed', 'kubectl-edit', 'spec', 'minReadySeconds'),
 			look('changed', 'kubectl-edit', 'spec', 'revisionHistoryLimit'),
@@ -102,34 +102,34 @@ export const workloadCases: readonly Case[] = [
 		],
 	}),
 	edited(deployment('limits-deleted', {resources: {limits: {memory: '64Mi'}}}), [[[...container, 'resources', 'limits']], [[...container, 'resources', 'requests']]], {
-		looked: [look('missing', null, ...container, 'resources', 'limits', 'memory')],
+		searched: [look('missing', null, ...container, 'resources', 'limits', 'memory')],
 	}),
 	edited(deployment('argument-added', {args: ['--a']}), [[[...container, 'args', 1], '--b']]),
 	edited(deployment('selector-added', {}, {nodeSelector: {disk: 'ssd'}}), [[[...inPod, 'nodeSelector', 'zone'], 'a']]),
 	// A null in the manifest says that the field is not to be there
-	edited(deployment('null-piece', {}, {nodeSelector: null}), [[[...inPod, 'nodeSelector'], {disk: 'ssd'}]], {looked: [look('extra', 'kubectl-edit', ...inPod, 'nodeSelector', 'disk')]}),
-	edited(deployment('null-parts', {resources: null}), [[[...container, 'resources'], {limits: {memory: '64Mi'}}]], {looked: [look('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')]}),
+	edited(deployment('null-piece', {}, {nodeSelector: null}), [[[...inPod, 'nodeSelector'], {disk: 'ssd'}]], {searched: [look('extra', 'kubectl-edit', ...inPod, 'nodeSelector', 'disk')]}),
+	edited(deployment('null-parts', {resources: null}), [[[...container, 'resources'], {limits: {memory: '64Mi'}}]], {searched: [look('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')]}),
 	edited(deployment('null-value', {workingDir: null}), [[[...container, 'workingDir'], '/tmp']]),
 	edited(deployment('container-renamed', {ports: [{containerPort: 8080}]}), [[[...container, 'name'], 'other']], {
-		looked: [look('missing', '*', ...container), look('extra', 'kubectl-edit', ...inPod, 'containers', named('other'))],
+		searched: [look('missing', '*', ...container), look('extra', 'kubectl-edit', ...inPod, 'containers', named('other'))],
 	}),
 	// Ways of putting back that the API refuses, each method in its own way
-	edited(deployment('strategy-swapped', {}, {}, {strategy: {type: 'Recreate'}}), [[['spec', 'strategy'], {type: 'RollingUpdate'}]], {looked: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'type')]}),
+	edited(deployment('strategy-swapped', {}, {}, {strategy: {type: 'Recreate'}}), [[['spec', 'strategy'], {type: 'RollingUpdate'}]], {searched: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'type')]}),
 	edited(deployment('volume-swapped', {}, {volumes: [{name: 'v', configMap: {name: 'cm-shared'}}]}), [[[...inPod, 'volumes', named('v')], {name: 'v', emptyDir: {}}]], {
-		looked: [look('missing', 'kubectl-edit', ...inPod, 'volumes', named('v'), 'configMap')],
+		searched: [look('missing', 'kubectl-edit', ...inPod, 'volumes', named('v'), 'configMap')],
 	}),
 	edited(deployment('env-swapped', {env: [{name: 'A', value: 'b'}]}), [[[...container, 'env', named('A')], {name: 'A', valueFrom: {fieldRef: {fieldPath: 'metadata.name'}}}]], {
-		looked: [look('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')],
+		searched: [look('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')],
 	}),
 	edited(deployment('probe-swapped', {livenessProbe: {httpGet: {path: '/', port: 80}}}), [[[...container, 'livenessProbe', 'httpGet']], [[...container, 'livenessProbe', 'tcpSocket'], {port: 80}]], {
-		looked: [look('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')],
+		searched: [look('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')],
 	}),
 	edited(deployment('standstill', {}, {}, {strategy: {type: 'RollingUpdate', rollingUpdate: {maxUnavailable: 0}}}), [
 		[['spec', 'strategy', 'rollingUpdate', 'maxUnavailable'], 1],
 		[['spec', 'strategy', 'rollingUpdate', 'maxSurge'], 0],
-	], {looked: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')]}),
+	], {searched: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')]}),
 	edited(deployment('request-above-limit', {resources: {limits: {memory: '64Mi'}}}), [[[...container, 'resources'], {limits: {memory: '128Mi'}, requests: {memory: '100Mi'}}]], {
-		looked: [look('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
+		searched: [look('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
 	}),
 	acted(deployment('made-anew'), async trial => {
 		await trial.kubectl(['delete', 'deployment', 'made-anew', '--wait']);
@@ -174,7 +174,7 @@ export const workloadCases: readonly Case[] = [
 		[[...container, 'image'], 'registry.example.test/web:hotfix'],
 	]),
 	edited(workload('StatefulSet', 'set-swapped', {serviceName: 'set', updateStrategy: {type: 'OnDelete'}}), [[['spec', 'updateStrategy'], {type: 'RollingUpdate'}]], {
-		looked: [look('changed', 'kubectl-edit', 'spec', 'updateStrategy', 'type')],
+		searched: [look('changed', 'kubectl-edit', 'spec', 'updateStrategy', 'type')],
 	}),
 	edited(workload('DaemonSet', 'daemon', {minReadySeconds: 1}), [[[...container, 'image'], 'registry.example.test/web:hotfix'], [['spec', 'minReadySeconds'], 2]]),
 	edited(object('batch/v1', 'Job', 'once', {

@@ -23,7 +23,7 @@ export type Ran = {
 	readonly before: ReadonlyMap<string, JsonValue>;
 	readonly after: ReadonlyMap<string, JsonValue>;
 	/** What Helm said on stderr; empty where it went well. */
-	readonly said: string;
+	readonly parsed: string;
 };
 
 const kinds = 'configmaps,secrets,deployments,statefulsets,daemonsets,jobs,cronjobs,services,hpa,pdb,serviceaccounts,roles,rolebindings,ingresses,networkpolicies,pvc,resourcequotas,gadgets.outcomes.example.test';
@@ -76,7 +76,7 @@ export const run = async ({programs, kubeconfig}: {readonly programs: Programs; 
 		const arguments_ = write === 'upgrade' ? ['upgrade', 'api', second] : ['rollback', 'api', '1'];
 		const {exitCode, stderr} = await trial.helm(mode.next.major, [...arguments_, ...mode.next.flags], {mayFail: true});
 		return {
-			namespace: trial.namespace, before, after: await readAll(trial), said: exitCode === 0 ? '' : stderr,
+			namespace: trial.namespace, before, after: await readAll(trial), parsed: exitCode === 0 ? '' : stderr,
 		};
 	} finally {
 		await trial.end();

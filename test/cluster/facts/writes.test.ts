@@ -8,7 +8,7 @@ const settled = ['--wait', '--timeout=60s'];
 
 describe.concurrent.each(majors)('Helm %i writes', major => {
 	it('an install, an upgrade, a rollback and an uninstall step by step', inTrial(async trial => {
-		const {told, writes} = await writesOf(trial, 10, async () => {
+		const {formatted: told, writes} = await writesOf(trial, 10, async () => {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=mode=green', ...settled]);
 			await trial.helm(major, ['rollback', 'api', '1', ...settled]);
@@ -38,7 +38,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 
 	it('a failed upgrade into its own record alone', inTrial(async trial => {
 		await trial.helm(major, ['install', 'api', chart('web')]);
-		const {told} = await writesOf(trial, 3, async () => {
+		const {formatted: told} = await writesOf(trial, 3, async () => {
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=track=canary'], {mayFail: true});
 		});
 		expect(told.map(line => line.slice(0, 30))).toEqual(['1 deployed: Install complete', '2 pending-upgrade: Preparing upgrade', '2 failed: Upgrade "api" failed: '].map(line => line.slice(0, 30)));
@@ -64,7 +64,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	}));
 
 	it('a failed install that is to be undone as pending, uninstalling, gone, and never as failed', inTrial(async trial => {
-		const {told} = await writesOf(trial, 2, async () => {
+		const {formatted: told} = await writesOf(trial, 2, async () => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--set=fate=unready', major === 3 ? '--atomic' : '--rollback-on-failure', '--timeout=3s'], {mayFail: true});
 		});
 		expect(told).toEqual(['1 pending-install: Initial install underway', '1 uninstalling: Deletion in progress (or silently failed)']);

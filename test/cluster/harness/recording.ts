@@ -3,7 +3,7 @@ import {mkdir, rm, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {stringify} from 'yaml';
 import type {ServedKind} from '../../../source/ports/cluster.ts';
-import type {ListedKind} from '../../../source/ports/scenario.ts';
+import type {FullyRecordedKind} from '../../../source/ports/scenario.ts';
 import {groupOf} from '../incidents/around.ts';
 import type {Incident} from '../incidents/incident.ts';
 import {createStabiliser, recordingEnds} from './stable.ts';
@@ -43,7 +43,7 @@ const answered = async (trial: Trial, arguments_: readonly string[]): Promise<re
 const items = async (trial: Trial, arguments_: readonly string[]): Promise<readonly Item[]> => await answered(trial, arguments_) ?? [];
 
 /** What of the recorded kinds was listed whole, for `scenario.json`. */
-const listedIn = (kinds: readonly ServedKind[], namespaces: readonly string[]): readonly ListedKind[] => namespaces.length === 0
+const listedIn = (kinds: readonly ServedKind[], namespaces: readonly string[]): readonly FullyRecordedKind[] => namespaces.length === 0
 	? []
 	: liveKinds.flatMap(wanted => kinds.filter(({plural}) => plural === wanted).slice(0, 1)).map(({apiVersion, kind}) => ({apiVersion, kind, namespaces}));
 

@@ -1,5 +1,5 @@
 /** What Helm created, deleted and wrote, by the API server's own audit log. */
-import {addressOf, groupOf} from '../../../source/core/manifest/address.ts';
+import {formatResourceAddress, getApiGroup} from '../../../source/core/manifest/address.ts';
 import type {ServedKind} from '../../../source/ports/cluster.ts';
 import {eventsSince, type AuditEvent} from '../harness/audit-log.ts';
 
@@ -21,8 +21,8 @@ const isHelm = ({userAgent = ''}: AuditEvent): boolean => /^helm\b/iv.test(userA
 
 const addressIn = ({objectRef}: AuditEvent, kinds: readonly ServedKind[]): string => {
 	const {resource = '', namespace = null, name = '', apiGroup = ''} = objectRef ?? {};
-	const served = kinds.find(({apiVersion, plural}) => plural === resource && groupOf(apiVersion) === apiGroup);
-	return addressOf({apiVersion: apiGroup === '' ? 'v1' : `${apiGroup}/v1`, kind: served?.kind ?? resource, namespace: served?.namespaced === false ? null : namespace, name});
+	const served = kinds.find(({apiVersion, plural}) => plural === resource && getApiGroup(apiVersion) === apiGroup);
+	return formatResourceAddress({apiVersion: apiGroup === '' ? 'v1' : `${apiGroup}/v1`, kind: served?.kind ?? resource, namespace: served?.namespaced === false ? null : namespace, name});
 };
 
 type Looked = {

@@ -1,13 +1,13 @@
 /** Rehearses a rollback by the product, lets the real Helm do it, and compares what was said with what came of it. */
 import process from 'node:process';
-import {acknowledgeable} from '../../../source/core/plan/stops/stop.ts';
+import {acknowledgeableBlockerCodes} from '../../../source/core/plan/stops/stop.ts';
 import type {RollbackPlan} from '../../../source/core/plan/types.ts';
 import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
 import {isMapping} from '../../../source/core/record/json-kinds.ts';
-import {sameValue} from '../../../source/core/record/same-value.ts';
+import {isJsonEqual} from '../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {Session} from '../../../source/ports/session.ts';
-import {rehearseRollback} from '../../../source/use-cases/rehearse-rollback.ts';
+import {planRollback} from '../../../source/use-cases/rehearse-rollback.ts';
 import {essence} from '../drift-outcomes/run.ts';
 import {sessionOn} from '../harness/session.ts';
 import type {Major, Trial} from '../harness/trial.ts';
@@ -22,11 +22,11 @@ export type Proof = {
 	readonly plan: RollbackPlan;
 	/** Codes of stops that nothing lifts, beside refusals: then Helm was not run. */
 	readonly stopped: readonly string[];
-	readonly said: Lists;
+	readonly parsed: Lists;
 	/** Null where Helm was not run. */
 	readonly seen: Lists | null;
 	/** Helm's words where it failed; empty where it went well. */
-	readonly words: string;
+	readonly label: string;
 };
 
 export type Asked = {readonly release: string; readonly to: number | null; readonly flags: PolicyFlags};
@@ -44,11 +44,11 @@ const nothing: ReadonlySet<string> = new Set(['plan-stopped', 'no-records', 'not
 
 /** The plan of a rollback with everything acknowledged that may be; null where there is none to make. */
 export const rehearsed = async (session: Session, {release, to, flags}: Asked): Promise<RollbackPlan | null> => {
-	const steps = rehearseRollback(session, {
+	const steps = planRollback(session, {
 		namespace: null,
 		name: release,
 		to,
-		acknowledge: [...acknowledgeable],
+		acknowledge: [...acknowledgeableBlockerCodes],
 		flags,
 	}, never);
 	for (;;) {
@@ -106,14 +106,14 @@ export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<P
 		return {
 			plan,
 			stopped,
-			said,
+			parsed: said,
 			seen: null,
-			words: '',
+			label: '',
 		};
 	}
 
 	const before = await contents(session, plan);
-	const {created, deleted, words} = await runByHelm(trial, {
+	const {created, deleted, label: words} = await runByHelm(trial, {
 		major, session, plan, command,
 	});
 
@@ -121,12 +121,12 @@ export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<P
 	return {
 		plan,
 		stopped,
-		said,
+		parsed: said,
 		seen: {
 			created,
 			deleted,
-			changed: sorted([...before].filter(([address, content]) => after.has(address) && !sameValue(content, after.get(address)!)).map(([address]) => address)),
+			changed: sorted([...before].filter(([address, content]) => after.has(address) && !isJsonEqual(content, after.get(address)!)).map(([address]) => address)),
 		},
-		words,
+		label: words,
 	};
 };

@@ -32,7 +32,7 @@ type Run = {
 };
 
 /** Runs Helm with the very command of a plan, and gives what it created and deleted beside hooks; `words` are Helm's where it failed, and empty where it went well. */
-export const runByHelm = async (trial: Trial, {major, session, plan, command}: Run): Promise<Audited & {readonly words: string}> => {
+export const runByHelm = async (trial: Trial, {major, session, plan, command}: Run): Promise<Audited & {readonly label: string}> => {
 	const {auditLog} = inject('cluster');
 	const discovery = await session.cluster!.discover(never);
 	const position = await endOfLog(auditLog!);
@@ -50,6 +50,6 @@ export const runByHelm = async (trial: Trial, {major, session, plan, command}: R
 	return {
 		created: sorted(created.filter(address => !isHook(address))),
 		deleted: sorted(deleted.filter(address => !isHook(address))),
-		words: exitCode === 0 ? '' : stderr,
+		label: exitCode === 0 ? '' : stderr,
 	};
 };

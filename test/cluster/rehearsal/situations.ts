@@ -12,11 +12,11 @@ export type Situation = {
 	/** Codes of the reasons, acknowledged ones too. */
 	readonly codes: (major: Major) => readonly string[];
 	/** What the rehearsal says at least. */
-	readonly said: (trial: Trial, major: Major) => Partial<Lists>;
+	readonly parsed: (trial: Trial, major: Major) => Partial<Lists>;
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
 
-type Told = Pick<Situation, 'said' | 'make'> & Partial<Situation>;
+type Told = Pick<Situation, 'parsed' | 'make'> & Partial<Situation>;
 
 const situation = (name: string, told: Told): Situation => ({
 	name,
@@ -36,21 +36,21 @@ const objects = (...list: readonly unknown[]): string => `--set-json=objects=${J
 
 export const situations: readonly Situation[] = [
 	situation('a web app with new values', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`]}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=mode=green,replicas=3', ...settled]);
 		},
 	}),
 	situation('a web app that gains and loses scaling', {
-		said: ({namespace}) => ({created: [], deleted: [`HorizontalPodAutoscaler.autoscaling/${namespace}/api`, `PodDisruptionBudget.policy/${namespace}/api`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [`HorizontalPodAutoscaler.autoscaling/${namespace}/api`, `PodDisruptionBudget.policy/${namespace}/api`]}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=autoscaling=true,budget=true', ...settled]);
 		},
 	}),
 	situation('a stateful application that was scaled', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`StatefulSet.apps/${namespace}/api`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`StatefulSet.apps/${namespace}/api`]}),
 		async make(trial, major) {
 			await volumesFor(trial, 'data-api-0', 'data-api-1', 'api-archive');
 			await trial.helm(major, ['install', 'api', chart('store')]);
@@ -58,7 +58,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a custom resource that was edited by hand where the revisions agree', {
-		said: () => ({created: [], deleted: [], changed: []}),
+		parsed: () => ({created: [], deleted: [], changed: []}),
 		codes: () => ['same-manifest'],
 		majors: [3],
 		async make(trial, major) {
@@ -69,7 +69,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a custom resource with another size', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`Widget.${namespace}.example.test/${namespace}/api`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`Widget.${namespace}.example.test/${namespace}/api`]}),
 		async make(trial, major) {
 			await defineWidgets(trial);
 			await trial.helm(major, ['install', 'api', chart('custom'), ...widgets(trial)]);
@@ -77,21 +77,21 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('an object that is kept and one that is not', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-plain`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-plain`]}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('keep'), '--set=kept=false']);
 			await trial.helm(major, ['upgrade', 'api', chart('keep'), '--set=kept=true,mode=green']);
 		},
 	}),
 	situation('a chart with a subchart', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-child`, `ConfigMap/${namespace}/api-parent`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-child`, `ConfigMap/${namespace}/api-parent`]}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('family')]);
 			await trial.helm(major, ['upgrade', 'api', chart('family'), '--set=mode=red,child.mode=yellow']);
 		},
 	}),
 	situation('dropped and added objects, one of them gone', {
-		said: ({namespace}) => ({
+		parsed: ({namespace}) => ({
 			created: [`ConfigMap/${namespace}/one`, `ConfigMap/${namespace}/two`],
 			deleted: [`ConfigMap/${namespace}/three`],
 			changed: [`ConfigMap/${namespace}/api-config`],
@@ -103,7 +103,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('dropped objects that somebody made anew, and one that somebody took', {
-		said: ({namespace}) => ({deleted: [`ConfigMap/${namespace}/three`], changed: [`ConfigMap/${namespace}/api-config`, `ConfigMap/${namespace}/one`]}),
+		parsed: ({namespace}) => ({deleted: [`ConfigMap/${namespace}/three`], changed: [`ConfigMap/${namespace}/api-config`, `ConfigMap/${namespace}/one`]}),
 		codes: () => ['deletes-unmarked', 'takes-over'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('one', {a: '1'}))]);
@@ -114,7 +114,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('fields set by hand', {
-		said: ({namespace}, major) => ({changed: major === 3 ? [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`] : []}),
+		parsed: ({namespace}, major) => ({changed: major === 3 ? [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`] : []}),
 		codes: major => major === 3 ? [] : ['conflict', 'conflict'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
@@ -127,7 +127,7 @@ export const situations: readonly Situation[] = [
 	situation('fields set by hand, taken by force', {
 		majors: [4],
 		flags: () => ({forceConflicts: true}),
-		said: ({namespace}) => ({changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`]}),
+		parsed: ({namespace}) => ({changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`]}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.kubectl(['set', 'image', 'deployment/api', 'web=registry.example.test/web:hotfix']);
@@ -136,7 +136,7 @@ export const situations: readonly Situation[] = [
 	}),
 	situation('a conflict beside a dropped object: the others are written, and nothing is deleted', {
 		majors: [4],
-		said: ({namespace}) => ({created: [`ConfigMap/${namespace}/one`], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
+		parsed: ({namespace}) => ({created: [`ConfigMap/${namespace}/one`], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
 		codes: () => ['conflict'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('one', {a: '1'}), config('shared', {a: '1'}))]);
@@ -145,7 +145,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a field that nobody may change', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
 		// Without force Helm 4 meets conflicts before it is refused
 		flags: major => ({forceConflicts: major === 4}),
 		codes: () => ['refused', 'refused', 'refused', 'takes-over', 'takes-over', 'takes-over'],
@@ -163,7 +163,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('replicas that an autoscaler raised', {
-		said: ({namespace}) => ({changed: [`Deployment.apps/${namespace}/api`]}),
+		parsed: ({namespace}) => ({changed: [`Deployment.apps/${namespace}/api`]}),
 		majors: [3],
 		codes: () => ['autoscaled'],
 		async make(trial, major) {
@@ -174,7 +174,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('another selector', {
-		said: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
+		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
 		codes: () => ['refused'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web')]);

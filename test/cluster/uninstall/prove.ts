@@ -1,9 +1,9 @@
 /** Rehearses an uninstall by the product, lets the real Helm do it, and compares what was said with what the API server's audit log shows. */
-import {acknowledgeable} from '../../../source/core/plan/stops/stop.ts';
+import {acknowledgeableBlockerCodes} from '../../../source/core/plan/stops/stop.ts';
 import type {UninstallPlan} from '../../../source/core/plan/uninstall/types.ts';
 import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
-import {drained} from '../../../source/use-cases/progress.ts';
-import {rehearseUninstall} from '../../../source/use-cases/rehearse-uninstall.ts';
+import {drainSteps} from '../../../source/use-cases/progress.ts';
+import {planUninstall} from '../../../source/use-cases/rehearse-uninstall.ts';
 import type {Major, Trial} from '../harness/trial.ts';
 import {sessionFor} from '../rehearsal/prove.ts';
 import {runByHelm, sorted, storingNothing} from '../rehearsal/proved.ts';
@@ -15,13 +15,13 @@ export type Proof = {
 	/** Codes of stops that nothing lifts: then Helm was not run. */
 	readonly stopped: readonly string[];
 	/** Addresses of what was said to be deleted, in the order of the alphabet. */
-	readonly said: readonly string[];
+	readonly parsed: readonly string[];
 	/** Addresses of what Helm deleted; null where it was not run. */
 	readonly seen: readonly string[] | null;
 	/** Records that were said to go, and those that are still there. */
-	readonly records: {readonly said: readonly string[]; readonly left: readonly string[]};
+	readonly records: {readonly parsed: readonly string[]; readonly left: readonly string[]};
 	/** Helm's words where it failed; empty where it went well. */
-	readonly words: string;
+	readonly label: string;
 };
 
 export type Asked = {readonly release: string; readonly keepHistory?: boolean; readonly flags?: PolicyFlags};
@@ -29,11 +29,11 @@ export type Asked = {readonly release: string; readonly keepHistory?: boolean; r
 /** The plan of an uninstall with everything acknowledged that may be; null where there is no record. */
 export const rehearsed = async (trial: Trial, major: Major, {release, keepHistory = false, flags = {timeout: 20}}: Asked): Promise<UninstallPlan | null> => {
 	const session = await sessionFor(trial, major);
-	const result = await drained(rehearseUninstall(session, {
+	const result = await drainSteps(planUninstall(session, {
 		namespace: null,
 		name: release,
 		keepHistory,
-		acknowledge: [...acknowledgeable],
+		acknowledge: [...acknowledgeableBlockerCodes],
 		flags,
 	}, never));
 	if (!result.ok && result.problem.code !== 'not-found') {
@@ -63,24 +63,24 @@ export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<P
 		return {
 			plan,
 			stopped,
-			said,
+			parsed: said,
 			seen: null,
-			records: {said: going, left: await recordsOf(trial, asked.release)},
-			words: '',
+			records: {parsed: going, left: await recordsOf(trial, asked.release)},
+			label: '',
 		};
 	}
 
 	const session = await sessionFor(trial, major);
-	const {deleted, words} = await runByHelm(trial, {
+	const {deleted, label: words} = await runByHelm(trial, {
 		major, session, plan, command,
 	});
 
 	return {
 		plan,
 		stopped,
-		said,
+		parsed: said,
 		seen: deleted,
-		records: {said: going, left: await recordsOf(trial, asked.release)},
-		words,
+		records: {parsed: going, left: await recordsOf(trial, asked.release)},
+		label: words,
 	};
 };

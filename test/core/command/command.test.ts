@@ -1,8 +1,8 @@
 import {execFileSync} from 'node:child_process';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {quoteCommand, recoverCommand, rollbackCommand, takeAwayCommand, uninstallCommand, whyNoCommand, whyNoOwnCommand} from '../../../source/core/command/command.ts';
-import {builtInOf} from '../../../source/core/policy/policy.ts';
+import {quoteCommand, buildRecoverValuesCommand, buildHelmRollbackCommand, buildTriageUninstallCommand, buildHelmUninstallCommand, validateCommandTarget, validateTriageCommandTarget} from '../../../source/core/command/command.ts';
+import {policyDefaultsByOperation} from '../../../source/core/policy/policy.ts';
 import {helm3, helm4} from '../../build/facts.ts';
 
 const target = {
@@ -34,55 +34,55 @@ describe('quoteCommand', () => {
 	});
 });
 
-describe('rollbackCommand', () => {
+describe('buildHelmRollbackCommand', () => {
 	it('is right for the Helm found, and portable for none', () => {
-		expect(rollbackCommand({...target, helm: helm4, to: 3})).toEqual(['helm', 'rollback', 'web', '3', '--kube-context=eu', '--namespace=shop', '--history-max=0', '--wait=watcher', '--timeout=5m0s']);
-		expect(rollbackCommand({...target, helm: helm3, to: 3})).toContain('--wait');
-		expect(rollbackCommand({...target, helm: null, to: 3})).toContain('--wait');
+		expect(buildHelmRollbackCommand({...target, helm: helm4, to: 3})).toEqual(['helm', 'rollback', 'web', '3', '--kube-context=eu', '--namespace=shop', '--history-max=0', '--wait=watcher', '--timeout=5m0s']);
+		expect(buildHelmRollbackCommand({...target, helm: helm3, to: 3})).toContain('--wait');
+		expect(buildHelmRollbackCommand({...target, helm: null, to: 3})).toContain('--wait');
 	});
 
 	it('leaves out a context that does not exist, and names context and namespace once', () => {
-		expect(rollbackCommand({
+		expect(buildHelmRollbackCommand({
 			...target, helm: null, to: 1, context: null, flags: ['--kube-apiserver=https://10.0.0.1', '--namespace=other', '--kube-context=other'],
 		})).toEqual(['helm', 'rollback', 'web', '1', '--namespace=shop', '--kube-apiserver=https://10.0.0.1', '--history-max=0', '--wait', '--timeout=5m0s']);
 	});
 });
 
-describe('recoverCommand', () => {
+describe('buildRecoverValuesCommand', () => {
 	it('names the revision, the file and the place', () => {
-		expect(recoverCommand({
-			release: 'web', namespace: 'shop', revision: 3, ownFlags: ['--context=eu', '--driver=configmap'],
+		expect(buildRecoverValuesCommand({
+			release: 'web', namespace: 'shop', revision: 3, connectionFlags: ['--context=eu', '--driver=configmap'],
 		})).toEqual(['helm-triage', 'show', 'web@3', 'values', '--recover=values-3.yaml', '--context=eu', '--driver=configmap', '--namespace=shop']);
 	});
 
 	it('is not made with names that a shell could read otherwise', () => {
-		expect(whyNoOwnCommand({release: 'web', namespace: 'shop', ownFlags: ['--from=/dumps/a b']})).toBeNull();
-		expect(whyNoOwnCommand({release: 'web', namespace: 'shop', ownFlags: ['--from=a\nb']})).toBe('the name of the place cannot stand in a command');
-		expect(whyNoOwnCommand({release: '-web', namespace: 'shop', ownFlags: []})).toBe('Helm does not take this name for a release');
+		expect(validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=/dumps/a b']})).toBeNull();
+		expect(validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=a\nb']})).toBe('the name of the place cannot stand in a command');
+		expect(validateTriageCommandTarget({release: '-web', namespace: 'shop', connectionFlags: []})).toBe('Helm does not take this name for a release');
 	});
 });
 
-describe('uninstallCommand', () => {
-	const policy = builtInOf.uninstall;
+describe('buildHelmUninstallCommand', () => {
+	const policy = policyDefaultsByOperation.uninstall;
 
 	it('does not wait, and skips hooks and keeps the history only when told', () => {
-		expect(uninstallCommand({...target, helm: helm4, policy, keepHistory: false})).toEqual(['helm', 'uninstall', 'web', '--kube-context=eu', '--namespace=shop', '--timeout=5m0s']);
-		expect(uninstallCommand({...target, helm: helm4, policy: {...policy, noHooks: true}, keepHistory: true}).slice(-3)).toEqual(['--no-hooks', '--keep-history', '--timeout=5m0s']);
+		expect(buildHelmUninstallCommand({...target, helm: helm4, policy, keepHistory: false})).toEqual(['helm', 'uninstall', 'web', '--kube-context=eu', '--namespace=shop', '--timeout=5m0s']);
+		expect(buildHelmUninstallCommand({...target, helm: helm4, policy: {...policy, noHooks: true}, keepHistory: true}).slice(-3)).toEqual(['--no-hooks', '--keep-history', '--timeout=5m0s']);
 	});
 
 	it('waits as the Helm that was found knows it', () => {
-		expect(uninstallCommand({...target, helm: helm4, policy: {...policy, wait: 'watcher', timeout: 90}, keepHistory: false}).slice(-2)).toEqual(['--wait=watcher', '--timeout=1m30s']);
-		expect(uninstallCommand({...target, helm: helm3, policy: {...policy, wait: 'watcher'}, keepHistory: false})).toContain('--wait');
+		expect(buildHelmUninstallCommand({...target, helm: helm4, policy: {...policy, wait: 'watcher', timeout: 90}, keepHistory: false}).slice(-2)).toEqual(['--wait=watcher', '--timeout=1m30s']);
+		expect(buildHelmUninstallCommand({...target, helm: helm3, policy: {...policy, wait: 'watcher'}, keepHistory: false})).toContain('--wait');
 	});
 });
 
-describe('takeAwayCommand', () => {
+describe('buildTriageUninstallCommand', () => {
 	it('is ours, at the same place', () => {
-		expect(takeAwayCommand({release: 'web', namespace: 'shop', more: ['--no-hooks'], ownFlags: ['--context=eu']})).toEqual(['helm-triage', 'uninstall', 'web', '--no-hooks', '--context=eu', '--namespace=shop']);
+		expect(buildTriageUninstallCommand({release: 'web', namespace: 'shop', more: ['--no-hooks'], connectionFlags: ['--context=eu']})).toEqual(['helm-triage', 'uninstall', 'web', '--no-hooks', '--context=eu', '--namespace=shop']);
 	});
 });
 
-describe('whyNoCommand', () => {
+describe('validateCommandTarget', () => {
 	it.each([
 		{release: 'web'},
 		{release: 'a.v1'},
@@ -90,7 +90,7 @@ describe('whyNoCommand', () => {
 		{context: '--odd name'},
 		{context: null},
 	])('lets %j through', over => {
-		expect(whyNoCommand({...target, ...over})).toBeNull();
+		expect(validateCommandTarget({...target, ...over})).toBeNull();
 	});
 
 	it.each([
@@ -105,6 +105,6 @@ describe('whyNoCommand', () => {
 		{context: ''},
 		{context: 'a\nb'},
 	])('stops %j', over => {
-		expect(whyNoCommand({...target, ...over})).not.toBeNull();
+		expect(validateCommandTarget({...target, ...over})).not.toBeNull();
 	});
 });

@@ -1,25 +1,25 @@
 import {describe, expect, it} from 'vitest';
-import {configOf} from '../../../source/core/config/config-of.ts';
-import {rows} from '../../../source/core/runbook/rows.ts';
+import {parseConfigBytes} from '../../../source/core/config/config-of.ts';
+import {runbookRules} from '../../../source/core/runbook/rows.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
 const messageOf = (content: Uint8Array): string => {
-	const config = configOf(content, '/etc/config.yaml');
+	const config = parseConfigBytes(content, '/etc/config.yaml');
 	return config.ok ? '' : `${config.problem.code}: ${config.problem.message}`;
 };
 
 describe('the bytes of a config file', () => {
 	it('may name every row of the runbook', () => {
-		const config = configOf(bytes(['runbook:', ...rows.map(({id}) => `  ${id}: {note: ours}`)].join('\n')), 'config.yaml');
-		expect(config.ok && config.value.runbook.keys().toArray()).toEqual(rows.map(({id}) => id));
+		const config = parseConfigBytes(bytes(['runbook:', ...runbookRules.map(({id}) => `  ${id}: {note: ours}`)].join('\n')), 'config.yaml');
+		expect(config.ok && config.value.runbook.keys().toArray()).toEqual(runbookRules.map(({id}) => id));
 	});
 
 	it('are read as Windows writes them', () => {
 		const utf16 = Buffer.concat([Buffer.from([0xFF, 0xFE]), Buffer.from('protected: {contexts: [eu]}', 'utf16le')]);
-		const config = configOf(utf16, 'config.yaml');
+		const config = parseConfigBytes(utf16, 'config.yaml');
 		expect(config.ok && config.value.protection.also.contexts.map(({text}) => text)).toEqual(['eu']);
-		expect(configOf(bytes('\u{FEFF}drift: {}'), 'config.yaml').ok).toBe(true);
+		expect(parseConfigBytes(bytes('\u{FEFF}drift: {}'), 'config.yaml').ok).toBe(true);
 	});
 
 	it('that are no text are told, with the place where that begins', () => {

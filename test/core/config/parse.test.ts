@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {parseConfig} from '../../../source/core/config/parse.ts';
-import {shapes} from '../../../source/core/config/shapes.ts';
-import {noConfig} from '../../../source/core/config/types.ts';
-import {noPolicies} from '../../../source/core/policy/types.ts';
+import {configKeysBySection} from '../../../source/core/config/shapes.ts';
+import {defaultConfig} from '../../../source/core/config/types.ts';
+import {emptyReleasePolicies} from '../../../source/core/policy/types.ts';
 
 const rows = ['drift', 'values-lost', 'stale-upgrade-lock'];
 
@@ -80,7 +80,7 @@ describe('a config file', () => {
 	});
 
 	it.each(['', '\n\n', '# nothing yet\n', '---\n', '\u{FEFF}', '# a\n---\n# b\n', '{}'])('%j settles nothing', text => {
-		expect(valueOf(text)).toEqual({...noConfig, file: 'config.yaml', ignore: {file: text === '{}' ? 'config.yaml' : null, rules: []}, policies: {...noPolicies, file: text === '{}' ? 'config.yaml' : null}});
+		expect(valueOf(text)).toEqual({...defaultConfig, file: 'config.yaml', ignore: {file: text === '{}' ? 'config.yaml' : null, rules: []}, policies: {...emptyReleasePolicies, file: text === '{}' ? 'config.yaml' : null}});
 	});
 
 	it('reads flow style, quotes, carriage returns and aliases as YAML 1.2 does', () => {
@@ -149,7 +149,7 @@ describe('a fault of a config file', () => {
 	});
 });
 
-const anyKey = fc.constantFrom(...Object.values(shapes).flat(), ...rows, '1', '<<', '__proto__', 'Ä');
+const anyKey = fc.constantFrom(...Object.values(configKeysBySection).flat(), ...rows, '1', '<<', '__proto__', 'Ä');
 const anyValue = fc.letrec(tie => ({
 	value: fc.oneof(
 		{depthSize: 'small'},

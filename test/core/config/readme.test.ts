@@ -2,8 +2,8 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {configOf} from '../../../source/core/config/config-of.ts';
-import {shapes} from '../../../source/core/config/shapes.ts';
+import {parseConfigBytes} from '../../../source/core/config/config-of.ts';
+import {configKeysBySection} from '../../../source/core/config/shapes.ts';
 
 const readme = readFileSync(path.join(import.meta.dirname, '../../../readme.md'), 'utf8');
 const section = /\n## Configuration file\n(?<text>.+?)\n## /sv.exec(readme)!.groups!['text']!;
@@ -11,7 +11,7 @@ const example = /```yaml\n(?<yaml>.+?)```/sv.exec(section)!.groups!['yaml']!;
 
 describe('the readme\'s config file', () => {
 	it('is read without a fault, and says something in each section', () => {
-		const config = configOf(new TextEncoder().encode(example), 'config.yaml');
+		const config = parseConfigBytes(new TextEncoder().encode(example), 'config.yaml');
 		expect(config).toMatchObject({ok: true, value: {
 			ignore: {rules: [{number: 1, reason: 'The platform team\'s scaler sets these.'}, {number: 2}]},
 			policies: {
@@ -24,7 +24,7 @@ describe('the readme\'s config file', () => {
 	});
 
 	it('names every key that there is', () => {
-		const keys = new Set(Object.values(shapes).flat());
+		const keys = new Set(Object.values(configKeysBySection).flat());
 		expect([...keys].filter(key => !section.includes(key))).toEqual([]);
 	});
 });

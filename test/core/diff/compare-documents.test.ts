@@ -1,20 +1,20 @@
 import {describe, expect, it} from 'vitest';
-import {compareDocuments, compareTexts} from '../../../source/core/diff/compare-documents.ts';
-import {pairDocuments, placeDocuments, type DocumentPair} from '../../../source/core/diff/pair-documents.ts';
-import {changedImages, changedReplicas} from '../../../source/core/diff/sums.ts';
+import {compareDocuments, compareDocumentsAsText} from '../../../source/core/diff/compare-documents.ts';
+import {pairDocuments, resolveDocumentAddresses, type DocumentPair} from '../../../source/core/diff/pair-documents.ts';
+import {findImageChanges, findReplicaChanges} from '../../../source/core/diff/sums.ts';
 import type {ObjectDiff} from '../../../source/core/diff/types.ts';
-import {printPath} from '../../../source/core/drift/path.ts';
+import {formatFieldPath} from '../../../source/core/drift/path.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 
 type Texts = {readonly manifest: string; readonly hooks?: string};
 
-const placed = ({manifest, hooks = ''}: Texts) => placeDocuments({manifest: splitManifest(manifest), hooks: splitManifest(hooks), namespace: 'shop'}, []);
+const placed = ({manifest, hooks = ''}: Texts) => resolveDocumentAddresses({manifest: splitManifest(manifest), hooks: splitManifest(hooks), namespace: 'shop'}, []);
 
 const pairsOf = (before: Texts, after: Texts): readonly DocumentPair[] => pairDocuments(placed(before), placed(after));
 
 const diff = (before: string | Texts, after: string | Texts): readonly ObjectDiff[] => pairsOf(typeof before === 'string' ? {manifest: before} : before, typeof after === 'string' ? {manifest: after} : after).map(pair => compareDocuments(pair));
 
-const told = (objects: readonly ObjectDiff[]) => objects.map(({address, hook, state, changes}) => [`${address ?? 'none'}${hook ? ' hook' : ''}`, state, changes.map(({change, path}) => `${change} ${printPath(path)}`)]);
+const told = (objects: readonly ObjectDiff[]) => objects.map(({address, hook, state, changes}) => [`${address ?? 'none'}${hook ? ' hook' : ''}`, state, changes.map(({change, path}) => `${change} ${formatFieldPath(path)}`)]);
 
 const config = (name: string, data: string): string => `---\n# Source: web/templates/${name}.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  key: ${data}\n`;
 
@@ -82,15 +82,15 @@ describe('documents with faults', () => {
 describe('without time for fields', () => {
 	it('texts say what differs', () => {
 		const pairs = pairsOf({manifest: config('a', '1') + config('b', '1')}, {manifest: config('a', '1') + config('b', '2') + config('c', '1')});
-		expect(pairs.map(pair => compareTexts(pair, 'No time.'))).toMatchObject([{state: 'equal', why: null}, {state: 'differs', why: 'No time.', changes: []}, {state: 'added', changes: [{change: 'added'}]}]);
+		expect(pairs.map(pair => compareDocumentsAsText(pair, 'No time.'))).toMatchObject([{state: 'equal', why: null}, {state: 'differs', why: 'No time.', changes: []}, {state: 'added', changes: [{change: 'added'}]}]);
 	});
 });
 
 describe('sums', () => {
 	const workload = (image: string, rest = ''): string => `---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, annotations: {image: "${image}"}}\nspec:\n  replicas: ${image.length}\n  template:\n    spec:\n      containers:\n      - {name: web, image: "${image}"}\n${rest}`;
-	const sums = (objects: readonly ObjectDiff[]) => [changedImages(objects), changedReplicas(objects)]
+	const sums = (objects: readonly ObjectDiff[]) => [findImageChanges(objects), findReplicaChanges(objects)]
 		.flat()
-		.map(({address, path, before, after}) => [address, printPath(path), before, after]);
+		.map(({address, path, before, after}) => [address, formatFieldPath(path), before, after]);
 	const web = 'spec.template.spec.containers[name=web].image';
 
 	it('name what changed, once', () => {

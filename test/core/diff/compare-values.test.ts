@@ -1,27 +1,27 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {compareValues, type DiffGround} from '../../../source/core/diff/compare-values.ts';
-import type {DiffChange, DiffWord} from '../../../source/core/diff/types.ts';
-import {printPath} from '../../../source/core/drift/path.ts';
-import {sameValue} from '../../../source/core/record/same-value.ts';
+import {compareValues, type DiffGroupKind} from '../../../source/core/diff/compare-values.ts';
+import type {DiffChange, DiffChangeType} from '../../../source/core/diff/types.ts';
+import {formatFieldPath} from '../../../source/core/drift/path.ts';
+import {isJsonEqual} from '../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
-import type {Place} from '../../../source/core/redact/redacted-whole.ts';
+import type {JsonLookupPath} from '../../../source/core/redact/redacted-whole.ts';
 
-const pod: DiffGround = {group: '', kind: 'Pod'};
+const pod: DiffGroupKind = {group: '', kind: 'Pod'};
 
-const changesOf = (before: JsonValue, after: JsonValue, ground: DiffGround = null): readonly DiffChange[] => [...compareValues(before, after, ground)];
+const changesOf = (before: JsonValue, after: JsonValue, ground: DiffGroupKind = null): readonly DiffChange[] => [...compareValues(before, after, ground)];
 
-const told = (before: JsonValue, after: JsonValue, ground: DiffGround = null) => changesOf(before, after, ground).map(change => [change.change, printPath(change.path), change.before, change.after]);
+const told = (before: JsonValue, after: JsonValue, ground: DiffGroupKind = null) => changesOf(before, after, ground).map(change => [change.change, formatFieldPath(change.path), change.before, change.after]);
 
-const opposite: Readonly<Record<DiffWord, DiffWord>> = {added: 'removed', removed: 'added', changed: 'changed'};
+const opposite: Readonly<Record<DiffChangeType, DiffChangeType>> = {added: 'removed', removed: 'added', changed: 'changed'};
 
 const asText = (changes: readonly DiffChange[]): readonly string[] => changes.map(change => JSON.stringify(change)).toSorted();
 
-const mirrored = (changes: readonly DiffChange[]): readonly DiffChange[] => changes.map(({path, change, before, after, places}) => ({
-	path, change: opposite[change], before: after, after: before, places: {before: places.after, after: places.before},
+const mirrored = (changes: readonly DiffChange[]): readonly DiffChange[] => changes.map(({path, change, before, after, locations: places}) => ({
+	path, change: opposite[change], before: after, after: before, locations: {before: places.after, after: places.before},
 }));
 
-const at = (value: JsonValue, place: Place): unknown => {
+const at = (value: JsonValue, place: JsonLookupPath): unknown => {
 	let found: unknown = value;
 	for (const key of place) {
 		found = (found as Readonly<Record<string | number, unknown>>)[key];
@@ -39,7 +39,7 @@ const {value: json} = fc.letrec<{value: JsonValue}>(tie => ({
 		fc.dictionary(fc.constantFrom('name', 'value', 'spec', 'containers', 'ports', 'env', 'a', '__proto__'), tie('value'), {maxKeys: 4, noNullPrototype: true}),
 	),
 }));
-const grounds = fc.constantFrom<DiffGround>(null, pod, {group: 'example.com', kind: 'Thing'});
+const grounds = fc.constantFrom<DiffGroupKind>(null, pod, {group: 'example.com', kind: 'Thing'});
 
 describe('what is a difference', () => {
 	it.each<readonly [string, JsonValue, JsonValue, ReadonlyArray<readonly [string, string, JsonValue, JsonValue]>]>([
@@ -79,7 +79,7 @@ describe('any two values', () => {
 	it('differ nowhere where they are the same, and somewhere where they are not', () => {
 		fc.assert(fc.property(json, json, grounds, (before, after, ground) => {
 			expect(changesOf(before, structuredClone(before), ground)).toEqual([]);
-			expect(changesOf(before, after, ground).length === 0).toBe(sameValue(before, after));
+			expect(changesOf(before, after, ground).length === 0).toBe(isJsonEqual(before, after));
 		}), {numRuns: 2000});
 	});
 
@@ -91,7 +91,7 @@ describe('any two values', () => {
 
 	it('have the values of a difference where it says', () => {
 		fc.assert(fc.property(json, json, grounds, (before, after, ground) => {
-			for (const {places, ...change} of changesOf(before, after, ground)) {
+			for (const {locations: places, ...change} of changesOf(before, after, ground)) {
 				expect(places.before === null ? null : at(before, places.before)).toEqual(change.before);
 				expect(places.after === null ? null : at(after, places.after)).toEqual(change.after);
 			}

@@ -3,11 +3,11 @@ import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {compareDocuments} from '../../../source/core/diff/compare-documents.ts';
-import {pairDocuments, placeDocuments, type PlacedDocument} from '../../../source/core/diff/pair-documents.ts';
+import {pairDocuments, resolveDocumentAddresses, type AddressedDocument} from '../../../source/core/diff/pair-documents.ts';
 import type {ObjectDiff} from '../../../source/core/diff/types.ts';
-import {printPath} from '../../../source/core/drift/path.ts';
+import {formatFieldPath} from '../../../source/core/drift/path.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
-import {readObjects} from '../../../source/core/object/read-objects.ts';
+import {parseObjectDump} from '../../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import type {Release} from '../../../source/core/record/types.ts';
 
@@ -16,14 +16,14 @@ const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 const releasesIn = (scenario: string): readonly Release[] => {
 	const file = path.join(scenarios, scenario, 'records.yaml');
 	return existsSync(file)
-		? readObjects(readFileSync(file, 'utf8'), 'records.yaml').records
+		? parseObjectDump(readFileSync(file, 'utf8'), 'records.yaml').records
 			.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
 			.filter(release => release !== null)
 			.toSorted((a, b) => (a.version ?? 0) - (b.version ?? 0))
 		: [];
 };
 
-const placed = (release: Release): readonly PlacedDocument[] => placeDocuments({
+const placed = (release: Release): readonly AddressedDocument[] => resolveDocumentAddresses({
 	manifest: splitManifest(release.manifest),
 	hooks: release.hooks.flatMap(({manifest}) => splitManifest(manifest)),
 	namespace: release.namespace ?? 'default',
@@ -40,14 +40,14 @@ const opposite = {
 const asText = (values: readonly unknown[]): readonly string[] => values.map(value => JSON.stringify(value)).toSorted();
 
 const forwards = (objects: readonly ObjectDiff[]): readonly string[] => asText(objects.map(({address, hook, state, changes}) => [
-	address, hook, state, asText(changes.map(({path: at, change, before, after}) => [printPath(at), change, before, after])),
+	address, hook, state, asText(changes.map(({path: at, change, before, after}) => [formatFieldPath(at), change, before, after])),
 ]));
 
 const backwards = (objects: readonly ObjectDiff[]): readonly string[] => forwards(objects.map(object => ({
 	...object,
 	state: opposite[object.state],
-	changes: object.changes.map(({path: at, change, before, after, places}) => ({
-		path: at, change: opposite[change], before: after, after: before, places,
+	changes: object.changes.map(({path: at, change, before, after, locations: places}) => ({
+		path: at, change: opposite[change], before: after, after: before, locations: places,
 	})),
 })));
 

@@ -92,13 +92,13 @@ describe('what is stored', () => {
 	it('is told by merge keys, whatever the order', () => {
 		const mounts = 'volumeMounts:\n  - {name: a, mountPath: /a}\n  - {name: b, mountPath: /b}';
 		const turned = 'volumeMounts:\n  - {name: x, mountPath: /b}\n  - {name: a, mountPath: /a}';
-		expect(toldOf(deployment(mounts), deployment(turned))).toMatchObject({changes: [`changed ${web}.volumeMounts[mountPath=/b].name`], folds: ['order']});
+		expect(toldOf(deployment(mounts), deployment(turned))).toMatchObject({changes: [`changed ${web}.volumeMounts[mountPath=/b].name`], normalizers: ['order']});
 	});
 });
 
 describe('env', () => {
 	it('may stand in another order', () => {
-		expect(toldOf(deployment('env: [{name: A, value: a}, {name: B, value: b}]'), deployment('env: [{name: B, value: b}, {name: A, value: a}]'))).toMatchObject({changes: [], folds: ['order']});
+		expect(toldOf(deployment('env: [{name: A, value: a}, {name: B, value: b}]'), deployment('env: [{name: B, value: b}, {name: A, value: a}]'))).toMatchObject({changes: [], normalizers: ['order']});
 	});
 
 	it('may not, where a variable names another', () => {
@@ -171,8 +171,8 @@ describe('lists of one piece', () => {
 	});
 
 	it('may stand in another order where that means nothing', () => {
-		expect(toldOf(role(read, write), role(write, read))).toMatchObject({changes: [], folds: ['order']});
-		expect(toldOf(role(read), role(read.replace('get, list', 'list, get')))).toMatchObject({changes: [], folds: ['order']});
+		expect(toldOf(role(read, write), role(write, read))).toMatchObject({changes: [], normalizers: ['order']});
+		expect(toldOf(role(read), role(read.replace('get, list', 'list, get')))).toMatchObject({changes: [], normalizers: ['order']});
 	});
 
 	it('show an added path of an ingress', () => {
@@ -206,7 +206,7 @@ describe('data of ConfigMaps and Secrets', () => {
 
 	it('is one difference where a text of stringData was changed', () => {
 		const secret = (rest: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${rest}`;
-		expect(toldOf(secret('stringData: {a: one, b: two}\ndata: {c: Yw==}'), secret('data: {a: b25l, b: b3RoZXI=, c: Yw==}\ntype: Opaque'))).toMatchObject({changes: ['changed data.b'], folds: ['api-default', 'string-data']});
+		expect(toldOf(secret('stringData: {a: one, b: two}\ndata: {c: Yw==}'), secret('data: {a: b25l, b: b3RoZXI=, c: Yw==}\ntype: Opaque'))).toMatchObject({changes: ['changed data.b'], normalizers: ['api-default', 'string-data']});
 		expect(toldOf(secret('stringData: {a: one}'), secret('type: Opaque')).changes).toEqual(['missing data.a']);
 		expect(toldOf(secret('stringData: {a: one}\ndata: {a: b3RoZXI=}'), secret('data: {a: b25l}\ntype: Opaque')).changes).toEqual([]);
 	});
@@ -256,7 +256,7 @@ describe('what only the live object has', () => {
 	it('is matched in a custom resource by the keys that its writers show', () => {
 		const widget = (...parts: readonly string[]): string => `apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {parts: [${parts.map(part => `{id: ${part}, size: 1}`).join(', ')}]}`;
 		const part = (id: string): JsonValue => ({[`k:{"id":"${id}"}`]: {'.': {}, 'f:id': {}, 'f:size': {}}});
-		expect(toldHeld(widget('a', 'b'), widget('x', 'b', 'a'), {manager: 'helm', operation: 'Apply', fields: {'f:spec': {'f:parts': {...part('a') as object, ...part('b') as object}}}}, {manager: 'operator', fields: {'f:spec': {'f:parts': part('x')}}})).toMatchObject({changes: [], extras: ['spec.parts[id=x] by operator'], folds: ['order']});
+		expect(toldHeld(widget('a', 'b'), widget('x', 'b', 'a'), {manager: 'helm', operation: 'Apply', fields: {'f:spec': {'f:parts': {...part('a') as object, ...part('b') as object}}}}, {manager: 'operator', fields: {'f:spec': {'f:parts': part('x')}}})).toMatchObject({changes: [], extras: ['spec.parts[id=x] by operator'], normalizers: ['order']});
 		expect(toldOf(widget('a', 'b'), widget('x', 'a', 'b')).changes).toEqual(['extra spec.parts[0]']);
 	});
 
@@ -270,9 +270,9 @@ describe('the manager that counts as ours', () => {
 	it('is helm, else who holds most of what is stored', () => {
 		const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a, labels: {a: b}}';
 		const labels = {'f:metadata': {'f:labels': {'f:a': {}}}};
-		expect(compared(yaml(account), heldBy(account, {manager: 'argocd-controller', operation: 'Apply', fields: labels}, {manager: 'x', fields: {}})).ours).toBe('argocd-controller');
-		expect(compared(yaml(account), heldBy(account, {manager: 'argocd-controller', operation: 'Apply', fields: labels}, {manager: 'helm', fields: {}})).ours).toBe('helm');
-		expect(compared(yaml(account), yaml(account)).ours).toBeNull();
+		expect(compared(yaml(account), heldBy(account, {manager: 'argocd-controller', operation: 'Apply', fields: labels}, {manager: 'x', fields: {}})).releaseManager).toBe('argocd-controller');
+		expect(compared(yaml(account), heldBy(account, {manager: 'argocd-controller', operation: 'Apply', fields: labels}, {manager: 'helm', fields: {}})).releaseManager).toBe('helm');
+		expect(compared(yaml(account), yaml(account)).releaseManager).toBeNull();
 	});
 });
 

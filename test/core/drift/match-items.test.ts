@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {covers, matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type Matches} from '../../../source/core/drift/match-items.ts';
+import {containsStoredValue, matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type ListMatchResult} from '../../../source/core/drift/match-items.ts';
 
-const pairs = (matches: Matches | null): ReadonlyArray<readonly [number | null, number | null]> | null => matches?.matches.map(({stored, live}) => [stored, live] as const) ?? null;
+const pairs = (matches: ListMatchResult | null): ReadonlyArray<readonly [number | null, number | null]> | null => matches?.matches.map(({stored, live}) => [stored, live] as const) ?? null;
 
 describe('matchByKeys', () => {
 	const named = (...names: readonly string[]) => names.map(name => ({name}));
@@ -108,12 +108,12 @@ describe('every way of matching', () => {
 
 describe('covers', () => {
 	it('lets the live value have more in mappings, never another value or list', () => {
-		expect(covers({a: 1, b: {c: 2, d: 3}}, {b: {c: 2}})).toBe(true);
-		expect(covers({a: 1}, {a: 1, b: null})).toBe(true);
-		expect(covers({a: 1}, {a: '1'})).toBe(false);
-		expect(covers({a: [1, 2]}, {a: [1]})).toBe(false);
-		expect(covers([{a: 1, b: 2}], [{a: 1}])).toBe(true);
-		expect(covers('a', {})).toBe(false);
-		expect(covers({}, [])).toBe(false);
+		expect(containsStoredValue({a: 1, b: {c: 2, d: 3}}, {b: {c: 2}})).toBe(true);
+		expect(containsStoredValue({a: 1}, {a: 1, b: null})).toBe(true);
+		expect(containsStoredValue({a: 1}, {a: '1'})).toBe(false);
+		expect(containsStoredValue({a: [1, 2]}, {a: [1]})).toBe(false);
+		expect(containsStoredValue([{a: 1, b: 2}], [{a: 1}])).toBe(true);
+		expect(containsStoredValue('a', {})).toBe(false);
+		expect(containsStoredValue({}, [])).toBe(false);
 	});
 });

@@ -1,10 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import {matchScore} from '../../../source/core/drift/match-score.ts';
+import {computeMatchScore} from '../../../source/core/drift/match-score.ts';
 import {buildObject} from '../../build/live.ts';
 
-const score = (...words: readonly string[]) => matchScore(4, words.map((word, index) => buildObject(word, index)));
+const score = (...words: readonly string[]) => computeMatchScore(4, words.map((word, index) => buildObject(word, index)));
 
-describe('matchScore', () => {
+describe('computeMatchScore', () => {
 	it('counts what is listed, and nothing else', () => {
 		expect(score('equal', 'equal failed', 'differs', 'foreign', 'missing', 'unknown', 'unlisted')).toEqual({
 			revision: 4,

@@ -1,17 +1,17 @@
 import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../../source/core/drift/fields/managed-fields.ts';
-import {leavesOf} from '../../../source/core/drift/leaves.ts';
-import {isOrderless, isPiece, isSequence, listFormOf} from '../../../source/core/drift/merge-keys.ts';
-import {printPath} from '../../../source/core/drift/path.ts';
-import {provenLists} from '../../../source/core/drift/proven-lists.ts';
+import {walkLeafFields} from '../../../source/core/drift/leaves.ts';
+import {isUnorderedList, isAtomicMap, isOrderedList, getListType} from '../../../source/core/drift/merge-keys.ts';
+import {formatFieldPath} from '../../../source/core/drift/path.ts';
+import {inferListTypes} from '../../../source/core/drift/proven-lists.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {yaml} from './told.ts';
 
-const nothing = provenLists([]);
+const nothing = inferListTypes([]);
 const shapeOf = (path: string): readonly string[] => path.split('.');
 const container = 'spec.template.spec.containers.[]';
 
-describe('listFormOf', () => {
+describe('getListType', () => {
 	it.each([
 		['apps/Deployment', 'spec.template.spec.containers', 'name'],
 		['apps/Deployment', 'spec.template.spec.initContainers', 'name'],
@@ -32,7 +32,7 @@ describe('listFormOf', () => {
 		['admissionregistration.k8s.io/ValidatingAdmissionPolicy', 'spec.variables', 'name'],
 	])('knows the keys of %s %s', (kind, path, keys) => {
 		const [group, name] = kind.split('/');
-		expect(listFormOf(group!, name!, shapeOf(path), nothing)).toEqual({by: 'keys', keys: keys.split(',')});
+		expect(getListType(group!, name!, shapeOf(path), nothing)).toEqual({by: 'keys', keys: keys.split(',')});
 	});
 
 	it.each([
@@ -48,15 +48,15 @@ describe('listFormOf', () => {
 		['shop.example.test/Widget', 'spec.containers'],
 	])('has no keys for %s %s', (kind, path) => {
 		const [group, name] = kind.split('/');
-		expect(listFormOf(group!, name!, shapeOf(path), nothing)).toEqual({by: 'position'});
+		expect(getListType(group!, name!, shapeOf(path), nothing)).toEqual({by: 'position'});
 	});
 
 	it('knows sets', () => {
-		expect(listFormOf('', 'Namespace', ['metadata', 'finalizers'], nothing)).toEqual({by: 'value'});
+		expect(getListType('', 'Namespace', ['metadata', 'finalizers'], nothing)).toEqual({by: 'value'});
 	});
 
 	it('believes the writers of a list that the table does not have', () => {
-		const proven = provenLists(readManagedFields({
+		const proven = inferListTypes(readManagedFields({
 			metadata: {
 				managedFields: [{
 					manager: 'a',
@@ -66,24 +66,24 @@ describe('listFormOf', () => {
 				}],
 			},
 		}));
-		expect(listFormOf('shop.example.test', 'Widget', ['spec', 'parts'], proven)).toEqual({by: 'keys', keys: ['id', 'zone']});
-		expect(listFormOf('shop.example.test', 'Widget', ['spec', 'parts', '[]', 'tags'], proven)).toEqual({by: 'value'});
-		expect(listFormOf('shop.example.test', 'Widget', ['spec', 'list'], proven)).toEqual({by: 'position'});
+		expect(getListType('shop.example.test', 'Widget', ['spec', 'parts'], proven)).toEqual({by: 'keys', keys: ['id', 'zone']});
+		expect(getListType('shop.example.test', 'Widget', ['spec', 'parts', '[]', 'tags'], proven)).toEqual({by: 'value'});
+		expect(getListType('shop.example.test', 'Widget', ['spec', 'list'], proven)).toEqual({by: 'position'});
 	});
 });
 
 describe('the meaning of order', () => {
 	it('is none for rules and metrics, and one for init containers and arguments', () => {
-		expect(isOrderless('rbac.authorization.k8s.io', 'ClusterRole', ['rules'])).toBe(true);
-		expect(isOrderless('autoscaling', 'HorizontalPodAutoscaler', ['spec', 'metrics'])).toBe(true);
-		expect(isOrderless('apps', 'Deployment', shapeOf(`${container}.args`))).toBe(false);
-		expect(isOrderless('shop.example.test', 'Widget', ['rules'])).toBe(false);
-		expect(isSequence('', 'Pod', ['spec', 'initContainers'])).toBe(true);
-		expect(isSequence('', 'Pod', ['spec', 'containers'])).toBe(false);
+		expect(isUnorderedList('rbac.authorization.k8s.io', 'ClusterRole', ['rules'])).toBe(true);
+		expect(isUnorderedList('autoscaling', 'HorizontalPodAutoscaler', ['spec', 'metrics'])).toBe(true);
+		expect(isUnorderedList('apps', 'Deployment', shapeOf(`${container}.args`))).toBe(false);
+		expect(isUnorderedList('shop.example.test', 'Widget', ['rules'])).toBe(false);
+		expect(isOrderedList('', 'Pod', ['spec', 'initContainers'])).toBe(true);
+		expect(isOrderedList('', 'Pod', ['spec', 'containers'])).toBe(false);
 	});
 });
 
-describe('isPiece', () => {
+describe('isAtomicMap', () => {
 	it.each([
 		['apps/Deployment', 'spec.selector'],
 		['apps/Deployment', 'spec.template.spec.nodeSelector'],
@@ -94,7 +94,7 @@ describe('isPiece', () => {
 		['networking.k8s.io/NetworkPolicy', 'spec.podSelector'],
 	])('is %s %s', (kind, path) => {
 		const [group, name] = kind.split('/');
-		expect(isPiece(group!, name!, shapeOf(path))).toBe(true);
+		expect(isAtomicMap(group!, name!, shapeOf(path))).toBe(true);
 	});
 
 	it.each([
@@ -106,12 +106,12 @@ describe('isPiece', () => {
 		['shop.example.test/Widget', 'spec.selector'],
 	])('is not %s %s', (kind, path) => {
 		const [group, name] = kind.split('/');
-		expect(isPiece(group!, name!, shapeOf(path))).toBe(false);
+		expect(isAtomicMap(group!, name!, shapeOf(path))).toBe(false);
 	});
 });
 
-describe('leavesOf', () => {
-	const paths = (value: JsonValue, kind = 'Pod'): readonly string[] => [...leavesOf(value, {group: '', kind, proven: nothing})].map(({path}) => printPath(path));
+describe('walkLeafFields', () => {
+	const paths = (value: JsonValue, kind = 'Pod'): readonly string[] => [...walkLeafFields(value, {group: '', kind, proven: nothing})].map(({path}) => formatFieldPath(path));
 
 	it('goes by merge keys, and ends at values and at what is empty', () => {
 		expect(paths(yaml('{metadata: {labels: {}}, spec: {containers: [{name: a, args: [x, y], env: []}], volumes: null}}'))).toEqual([

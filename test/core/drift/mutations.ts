@@ -1,15 +1,15 @@
 /** Changes of single values of live objects, and whether a comparison reports them. */
-import {textOf, type Comparison} from '../../../source/core/drift/compare.ts';
+import {getStringField, type ObjectComparison} from '../../../source/core/drift/compare.ts';
 import {readManagedFields} from '../../../source/core/drift/fields/managed-fields.ts';
-import {valueAt} from '../../../source/core/drift/fields/steps.ts';
-import type {Surroundings} from '../../../source/core/drift/fold.ts';
-import {leavesOf} from '../../../source/core/drift/leaves.ts';
-import {isAround, printPath, type FieldPath, type Segment} from '../../../source/core/drift/path.ts';
-import {provenLists} from '../../../source/core/drift/proven-lists.ts';
-import {groupOf} from '../../../source/core/manifest/address.ts';
-import {quantityOf} from '../../../source/core/quantity/quantity.ts';
+import {lookupField} from '../../../source/core/drift/fields/steps.ts';
+import type {DriftClusterContext} from '../../../source/core/drift/fold.ts';
+import {walkLeafFields} from '../../../source/core/drift/leaves.ts';
+import {isPathPrefix, formatFieldPath, type FieldPath, type FieldPathSegment} from '../../../source/core/drift/path.ts';
+import {inferListTypes} from '../../../source/core/drift/proven-lists.ts';
+import {getApiGroup} from '../../../source/core/manifest/address.ts';
+import {parseQuantity} from '../../../source/core/quantity/quantity.ts';
 import {isList, isMapping} from '../../../source/core/record/json-kinds.ts';
-import {sameValue} from '../../../source/core/record/same-value.ts';
+import {isJsonEqual} from '../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {Recorded} from './recorded.ts';
 
@@ -31,7 +31,7 @@ const identity: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.n
 /** Another value of the same type with another meaning. */
 const another = (value: JsonValue): JsonValue => {
 	if (typeof value === 'string') {
-		return quantityOf(value) === null ? `${value}-changed` : `9${value}`;
+		return parseQuantity(value) === null ? `${value}-changed` : `9${value}`;
 	}
 
 	if (typeof value === 'number') {
@@ -46,16 +46,16 @@ const servedAt = (path: FieldPath): FieldPath => path[0] === 'stringData' ? ['da
 
 /** Every stored value that the live object has as well, but for what names the object. */
 export const leavesToChange = (desired: JsonValue, live: JsonValue): readonly Mutation[] => {
-	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => textOf(desired, key));
-	const leaves = [...leavesOf(desired, {group: groupOf(apiVersion!), kind: kind!, proven: provenLists(readManagedFields(live))})];
+	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => getStringField(desired, key));
+	const leaves = [...walkLeafFields(desired, {group: getApiGroup(apiVersion!), kind: kind!, proven: inferListTypes(readManagedFields(live))})];
 	return leaves.flatMap(({path}) => {
 		const livePath = servedAt(path);
-		const found = valueAt(live, livePath);
-		return found === null || identity.has(printPath(path)) ? [] : [{path, livePath, value: another(found.value), text: printPath(path)}];
+		const found = lookupField(live, livePath);
+		return found === null || identity.has(formatFieldPath(path)) ? [] : [{path, livePath, value: another(found.value), text: formatFieldPath(path)}];
 	});
 };
 
-const withStep = (holder: JsonValue, step: Segment, change: (inner: JsonValue) => JsonValue): JsonValue => {
+const withStep = (holder: JsonValue, step: FieldPathSegment, change: (inner: JsonValue) => JsonValue): JsonValue => {
 	if (isMapping(holder) && typeof step === 'string') {
 		return {...holder, [step]: change(holder[step] ?? null)};
 	}
@@ -64,8 +64,8 @@ const withStep = (holder: JsonValue, step: Segment, change: (inner: JsonValue) =
 		return holder;
 	}
 
-	const target = valueAt(holder, [step])?.value;
-	const index = typeof step === 'number' ? step : holder.findIndex(item => target !== undefined && sameValue(item, target));
+	const target = lookupField(holder, [step])?.value;
+	const index = typeof step === 'number' ? step : holder.findIndex(item => target !== undefined && isJsonEqual(item, target));
 	return holder.map((item, position) => position === index ? change(item) : item);
 };
 
@@ -75,14 +75,14 @@ export const withValue = (object: JsonValue, {livePath, value}: Pick<Mutation, '
 	return step === undefined ? value : withStep(object, step, inner => withValue(inner, {livePath: rest, value}));
 };
 
-const concerns = (told: FieldPath, {path, livePath}: Mutation): boolean => [path, livePath].some(one => isAround(told, one) || isAround(one, told));
+const concerns = (told: FieldPath, {path, livePath}: Mutation): boolean => [path, livePath].some(one => isPathPrefix(told, one) || isPathPrefix(one, told));
 
 /** Whether a comparison reports a change: as drift, or, where somebody else owns the field, folded with that reason. */
-export const isReported = (name: string, {changes, folded}: Comparison, mutation: Mutation): boolean => changes.some(({path}) => concerns(path, mutation))
+export const isReported = (name: string, {changes, folded}: ObjectComparison, mutation: Mutation): boolean => changes.some(({path}) => concerns(path, mutation))
 	|| owned.some(([object, field, code]) => object.test(name) && field.test(mutation.text) && folded.some(one => one.code === code && concerns(one.path, mutation)));
 
 /** What the autoscalers that were recorded beside an object scale. */
-export const around = (objects: readonly Recorded[], {source}: Recorded): Surroundings => {
-	const targets = new Set(objects.filter(object => object.source === source).filter(({desired}) => valueAt(desired, ['kind'])?.value === 'HorizontalPodAutoscaler').map(({desired}) => ['kind', 'name'].map(key => textOf(valueAt(desired, ['spec', 'scaleTargetRef'])?.value ?? null, key)).join('/')));
+export const around = (objects: readonly Recorded[], {source}: Recorded): DriftClusterContext => {
+	const targets = new Set(objects.filter(object => object.source === source).filter(({desired}) => lookupField(desired, ['kind'])?.value === 'HorizontalPodAutoscaler').map(({desired}) => ['kind', 'name'].map(key => getStringField(lookupField(desired, ['spec', 'scaleTargetRef'])?.value ?? null, key)).join('/')));
 	return {scaledByAutoscaler: (kind, name) => targets.has(`${kind}/${name}`) ? 'a HorizontalPodAutoscaler' : null};
 };

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {isAround, printPath, type FieldPath} from '../../../source/core/drift/path.ts';
+import {isPathPrefix, formatFieldPath, type FieldPath} from '../../../source/core/drift/path.ts';
 
-describe('printPath', () => {
+describe('formatFieldPath', () => {
 	it.each<readonly [FieldPath, string]>([
 		[[], ''],
 		[['spec', 'replicas'], 'spec.replicas'],
@@ -18,18 +18,18 @@ describe('printPath', () => {
 		[['metadata', 'finalizers', {value: 'a/b'}], 'metadata.finalizers[=a/b]'],
 		[['spec', 'flags', {value: true}], 'spec.flags[=true]'],
 	])('writes %j as %s', (path, text) => {
-		expect(printPath(path)).toBe(text);
+		expect(formatFieldPath(path)).toBe(text);
 	});
 });
 
-describe('isAround', () => {
+describe('isPathPrefix', () => {
 	it('is the field itself and what it is in', () => {
 		const path: FieldPath = ['spec', 'ports', {keys: [['port', 80]]}, 'name'];
-		expect([[], ['spec'], path.slice(0, 3), path].every(around => isAround(around, path))).toBe(true);
+		expect([[], ['spec'], path.slice(0, 3), path].every(around => isPathPrefix(around, path))).toBe(true);
 	});
 
 	it('is no neighbour and nothing further in', () => {
 		const path: FieldPath = ['spec', 'ports', {keys: [['port', 80]]}];
-		expect([['spec', 'port'], ['spec', 'ports', 0], ['spec', 'ports', {keys: [['port', 81]]}], [...path, 'name']].some(around => isAround(around as FieldPath, path))).toBe(false);
+		expect([['spec', 'port'], ['spec', 'ports', 0], ['spec', 'ports', {keys: [['port', 81]]}], [...path, 'name']].some(around => isPathPrefix(around as FieldPath, path))).toBe(false);
 	});
 });

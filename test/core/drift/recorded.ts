@@ -2,11 +2,11 @@
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {parseAllDocuments} from 'yaml';
-import {desiredOf} from '../../../source/core/drift/desired.ts';
-import {addressOf, isNamespaced} from '../../../source/core/manifest/address.ts';
-import {manifestObjects} from '../../../source/core/manifest/objects.ts';
+import {buildDesiredObject} from '../../../source/core/drift/desired.ts';
+import {formatResourceAddress, isNamespaced} from '../../../source/core/manifest/address.ts';
+import {resolveManifestObjects} from '../../../source/core/manifest/objects.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
-import {readObjects} from '../../../source/core/object/read-objects.ts';
+import {parseObjectDump} from '../../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import type {JsonValue, Release} from '../../../source/core/record/types.ts';
 
@@ -25,7 +25,7 @@ type LiveHead = {readonly apiVersion: string; readonly kind: string; readonly me
 const fixtures = path.join(import.meta.dirname, '../../../fixtures');
 const scenarios = path.join(fixtures, 'scenarios');
 
-const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string => addressOf({
+const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string => formatResourceAddress({
 	apiVersion,
 	kind,
 	namespace: isNamespaced(apiVersion, kind, null) ? metadata.namespace ?? null : null,
@@ -33,7 +33,7 @@ const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string => addres
 });
 
 const newestOf = (scenario: string): Release | null => {
-	const {records} = readObjects(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml');
+	const {records} = parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml');
 	const releases = records.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release).filter(release => release !== null);
 	return releases.toSorted((a, b) => (b.version ?? 0) - (a.version ?? 0))[0] ?? null;
 };
@@ -47,10 +47,10 @@ const objectsIn = (scenario: string): readonly Recorded[] => {
 
 	const {name, namespace} = release;
 	const live = new Map(parseAllDocuments(readFileSync(file, 'utf8')).map(document => document.toJS() as LiveHead).map(object => [addressOfLive(object), object as JsonValue]));
-	return manifestObjects(splitManifest(release.manifest), namespace!, null).map(object => ({
+	return resolveManifestObjects(splitManifest(release.manifest), namespace!, null).map(object => ({
 		source: scenario,
 		name: `${scenario} ${object.address}`,
-		desired: desiredOf(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
+		desired: buildDesiredObject(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
 		live: live.get(object.address) ?? null,
 	}));
 };

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {FieldPath} from '../../../source/core/drift/path.ts';
-import {redactedSides} from '../../../source/core/drift/redacted.ts';
+import {createDriftRedactors} from '../../../source/core/drift/redacted.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 
@@ -8,7 +8,7 @@ const redactor = createRedactor(new Uint8Array(32));
 const deployment = {apiVersion: 'apps/v1', kind: 'Deployment'};
 
 /** A live value; without `live` the whole does not hold it. */
-const redactedAt = (object: typeof deployment, path: FieldPath, value: JsonValue, live: JsonValue = null): JsonValue => redactedSides(redactor, {
+const redactedAt = (object: typeof deployment, path: FieldPath, value: JsonValue, live: JsonValue = null): JsonValue => createDriftRedactors(redactor, {
 	...object, document: null, live,
 }).live(path, value);
 
@@ -37,7 +37,7 @@ describe('a value at its place', () => {
 	it('is judged by its neighbours where its item is known by position: two env values of one name', () => {
 		const env = [{name: 'COLOUR', value: 'blue'}, {name: 'DB_PASSWORD', value: 'tiny7'}, {name: 'DB_PASSWORD', value: 'tiny8'}];
 		const whole = {...deployment, spec: {template: {spec: {containers: [{name: 'web', env}]}}}};
-		const sides = redactedSides(redactor, {...deployment, document: {value: whole}, live: whole});
+		const sides = createDriftRedactors(redactor, {...deployment, document: {value: whole}, live: whole});
 		const at = (index: number): FieldPath => ['spec', 'template', 'spec', 'containers', {keys: [['name', 'web']]}, 'env', index, 'value'];
 		expect(sides.stored(at(2), 'tiny8')).toMatch(/^⟨#/v);
 		expect(sides.live(at(1), 'tiny7')).toMatch(/^⟨#/v);

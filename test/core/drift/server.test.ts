@@ -1,18 +1,18 @@
 import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../../source/core/drift/fields/managed-fields.ts';
-import {noSurroundings} from '../../../source/core/drift/fold.ts';
-import {folds} from '../../../source/core/drift/folds/folds.ts';
-import {compareByServer} from '../../../source/core/drift/server.ts';
+import {emptyDriftClusterContext} from '../../../source/core/drift/fold.ts';
+import {builtInNormalizers} from '../../../source/core/drift/folds/folds.ts';
+import {compareWithDryRun} from '../../../source/core/drift/server.ts';
 import {told, yaml} from './told.ts';
 
 const byServer = (desired: string, live: string, forced: string) => {
 	const value = yaml(live);
-	return compareByServer({
+	return compareWithDryRun({
 		desired: yaml(desired),
 		live: value,
 		managers: readManagedFields(value),
-		folds,
-		surroundings: noSurroundings,
+		normalizers: builtInNormalizers,
+		clusterContext: emptyDriftClusterContext,
 	}, yaml(forced));
 };
 
@@ -34,14 +34,14 @@ const writtenBy = (...managers: readonly string[]): string => `
 
 const helmHolds = (data: string): string => `{manager: helm, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {"f:metadata": {"f:labels": {"f:team": {}}}, "f:data": ${data}}}`;
 
-describe('compareByServer', () => {
+describe('compareWithDryRun', () => {
 	it('finds nothing where the apply would change nothing but what changes at each write', () => {
 		const live = map('{a: "1"}', writtenBy(helmHolds('{"f:a": {}}')));
 		const forced = map('{a: "1"}', writtenBy(helmHolds('{"f:a": {}}'), '{manager: other, operation: Update, fieldsV1: {}}'));
 		expect(told(byServer(map('{a: "1"}'), live, forced))).toEqual({
 			changes: [],
 			extras: [],
-			folds: [],
+			normalizers: [],
 			warnings: [],
 		});
 	});
@@ -61,7 +61,7 @@ describe('compareByServer', () => {
 	it('takes for the same what only looks different and what the apply leaves as it is', () => {
 		const custom = (size: string): string => `apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
 		const comparison = byServer(custom('1h'), custom('1h0m0s'), custom('1h0m0s'));
-		expect(told(comparison)).toMatchObject({changes: [], folds: ['dry-run']});
+		expect(told(comparison)).toMatchObject({changes: [], normalizers: ['dry-run']});
 		expect(comparison.folded[0]).toMatchObject({path: ['spec', 'size'], stored: '1h', live: '1h0m0s'});
 	});
 
@@ -77,7 +77,7 @@ describe('compareByServer', () => {
 
 	it('folds what a webhook writes at each call', () => {
 		const stamped = (time: string): string => map('{a: "1"}', `\n  annotations: {stamp: "${time}"}`);
-		expect(told(byServer(map('{a: "1"}'), stamped('1'), stamped('2')))).toMatchObject({changes: [], folds: ['server-writes'], extras: ['metadata.annotations.stamp']});
+		expect(told(byServer(map('{a: "1"}'), stamped('1'), stamped('2')))).toMatchObject({changes: [], normalizers: ['server-writes'], extras: ['metadata.annotations.stamp']});
 	});
 
 	it('tells a field that falls back to its default, since ours set it before', () => {
@@ -94,18 +94,18 @@ describe('compareByServer', () => {
 			stored: 'bmV3',
 			live: 'b2xk',
 		}]);
-		expect(told(comparison).folds).toEqual(['api-default', 'string-data']);
+		expect(told(comparison).normalizers).toEqual(['api-default', 'string-data']);
 	});
 
 	it('leaves to an autoscaler what the apply would take from it', () => {
 		const deployment = (replicas: number): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: a${writtenBy('{manager: kube-controller-manager, operation: Update, subresource: scale, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:replicas": {}}}}')}\nspec: {replicas: ${replicas}}`;
-		expect(told(byServer(deployment(2), deployment(5), deployment(2)))).toMatchObject({changes: [], folds: ['autoscaled-replicas']});
+		expect(told(byServer(deployment(2), deployment(5), deployment(2)))).toMatchObject({changes: [], normalizers: ['autoscaled-replicas']});
 	});
 
 	it('tells a key that the apply takes out of a selector, whoever put it there', () => {
 		const service = (selector: string, more = ''): string => `apiVersion: v1\nkind: Service\nmetadata:\n  name: a${more}\nspec: {selector: ${selector}}`;
 		const live = service('{app: a, track: canary}', writtenBy('{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:selector": {}}}}'));
-		expect(told(byServer(service('{app: a}'), live, service('{app: a}')))).toMatchObject({changes: ['extra spec.selector.track'], folds: []});
+		expect(told(byServer(service('{app: a}'), live, service('{app: a}')))).toMatchObject({changes: ['extra spec.selector.track'], normalizers: []});
 	});
 
 	it('keeps a value where null is stored, which an apply leaves', () => {

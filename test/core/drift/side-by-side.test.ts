@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {sideBySide} from '../../../source/core/drift/side-by-side.ts';
-import type {Change} from '../../../source/core/drift/types.ts';
+import {renderSideBySide} from '../../../source/core/drift/side-by-side.ts';
+import type {DriftChange} from '../../../source/core/drift/types.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
@@ -9,14 +9,14 @@ import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 const redactor = createRedactor(new Uint8Array(32));
 const unknown = {outcome: 'unknown', reason: ''} as const;
 
-const changeAt = (path: Change['path']): Change => ({
+const changeAt = (path: DriftChange['path']): DriftChange => ({
 	path, change: 'changed', stored: null, live: null, blame: null, next: {upgrade: unknown, rollback: unknown},
 });
 
 /** Each row as `MARK stored | live`. */
-const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<Change['path']>): string[] => {
+const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<DriftChange['path']>): string[] => {
 	const [document = null] = stored === null ? [] : splitManifest(JSON.stringify(stored));
-	return [...sideBySide({document, live, changes: paths.map(path => changeAt(path))}, redactor)].filter(row => row !== null).map(row => `${row.mark} ${row.stored ?? '·'} | ${row.live ?? '·'}`);
+	return [...renderSideBySide({document, live, changes: paths.map(path => changeAt(path))}, redactor)].filter(row => row !== null).map(row => `${row.mark} ${row.stored ?? '·'} | ${row.live ?? '·'}`);
 };
 
 describe('an object side by side', () => {
@@ -74,7 +74,7 @@ describe('an object side by side', () => {
 		const value: JsonValue = {
 			on: 'yes', 'a key': ['1', 1, null, true, {}, [], ['nested', [1]], {inner: {deep: ['x']}}], text: 'a: b\n\n  c\n', long: 'no break', empty: '', number: '012', 'x.y/z': '12:30', bool: 'True', '': -0.5,
 		};
-		const text = [...sideBySide({document: null, live: value, changes: []}, {json: given => given})].map(row => row?.live ?? '').join('\n');
+		const text = [...renderSideBySide({document: null, live: value, changes: []}, {json: given => given})].map(row => row?.live ?? '').join('\n');
 		expect(parse(text, {version: '1.1'})).toEqual(value);
 	});
 

@@ -1,7 +1,7 @@
 /** Inputs that nobody wrote for a person: they end, with little memory, and say nothing that is not there. */
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {explainLog, explainSteps} from '../../../source/core/explain/explain-log.ts';
+import {explainLog, explainLogIncrementally} from '../../../source/core/explain/explain-log.ts';
 import {messages} from './messages.ts';
 
 const size = 2_000_000;
@@ -49,7 +49,7 @@ describe('much of', () => {
 
 	it('different faults are counted up to a limit, which is said', () => {
 		const log = Array.from({length: 6000}, (_, index) => `Error: UPGRADE FAILED: cannot patch "a${index}" with kind Deployment: Deployment.apps "a${index}" is invalid: spec.selector: Invalid value: 1: field is immutable`).join('\n');
-		const steps = explainSteps(log);
+		const steps = explainLogIncrementally(log);
 		let step = steps.next();
 		while (step.done !== true) {
 			step = steps.next();

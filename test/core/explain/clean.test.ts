@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {cleanLog, countLines} from '../../../source/core/explain/clean.ts';
+import {cleanLog, countLogLines} from '../../../source/core/explain/clean.ts';
 
 const textsOf = (log: string): readonly string[] => cleanLog(log).map(({text}) => text).filter(text => text !== '').toArray();
 
@@ -74,8 +74,8 @@ describe('cleanLog', () => {
 	});
 });
 
-describe('countLines', () => {
+describe('countLogLines', () => {
 	it.each([['', 0], ['a', 1], ['a\n', 1], ['a\nb', 2], ['a\n\n\nb\n', 4], ['\n', 1]])('%j', (log, count) => {
-		expect(countLines(log)).toBe(count);
+		expect(countLogLines(log)).toBe(count);
 	});
 });

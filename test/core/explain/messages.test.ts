@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../../source/core/explain/explain-log.ts';
-import {fragments} from '../../../source/core/explain/fragments.ts';
+import {errorSignatures} from '../../../source/core/explain/fragments.ts';
 import {situations} from '../../build/situations.ts';
 import {messages, namesOf, nearMisses} from './messages.ts';
 
@@ -23,22 +23,22 @@ describe('every message that is known', () => {
 	it('leaves no row without a message, where a text can tell it', () => {
 		const told = new Set(messages.map(({row}) => row));
 		const untested = new Set(['first-install-stuck', 'pending-rollback']);
-		expect([...new Set(fragments.map(({row}) => row))].filter(row => !told.has(row) && !untested.has(row))).toEqual([]);
+		expect([...new Set(errorSignatures.map(({row}) => row))].filter(row => !told.has(row) && !untested.has(row))).toEqual([]);
 	});
 });
 
 describe('the table of fragments', () => {
 	it('names rows of the runbook alone', () => {
-		const named = fragments.flatMap(({row, alternatives}) => [row, ...alternatives]);
+		const named = errorSignatures.flatMap(({row, alternatives}) => [row, ...alternatives]);
 		expect(named.filter(row => !knownRows.has(row))).toEqual([]);
 	});
 
 	it('names no row as its own alternative', () => {
-		expect(fragments.filter(({row, alternatives}) => alternatives.includes(row) || new Set(alternatives).size !== alternatives.length)).toEqual([]);
+		expect(errorSignatures.filter(({row, alternatives}) => alternatives.includes(row) || new Set(alternatives).size !== alternatives.length)).toEqual([]);
 	});
 
 	it('has literals of ASCII that fit the scanner', () => {
-		const literals = fragments.flatMap(({find}) => find);
+		const literals = errorSignatures.flatMap(({find}) => find);
 		expect(literals.filter(literal => !/^[\n\u{20}-\u{7E}]{4,200}$/v.test(literal))).toEqual([]);
 	});
 });

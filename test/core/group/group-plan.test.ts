@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {groupProblem} from '../../../source/core/group/ending.ts';
-import {groupPlanOf} from '../../../source/core/group/group-plan.ts';
-import {blockOf, endsGroup, groupBefore, memberAtEnd, withMember} from '../../../source/core/group/outcome.ts';
-import {placeWords} from '../../../source/core/group/place.ts';
+import {getGroupError} from '../../../source/core/group/ending.ts';
+import {buildGroupPlan} from '../../../source/core/group/group-plan.ts';
+import {findMemberBlockReason, shouldAbortGroup, createInitialGroupOutcome, buildFinalMemberOutcome, updateMemberOutcome} from '../../../source/core/group/outcome.ts';
+import {formatGroupScope} from '../../../source/core/group/place.ts';
 import type {GroupMember, GroupOutcome, MemberState} from '../../../source/core/group/types.ts';
 import {fail} from '../../../source/core/problem/problem.ts';
 
@@ -13,16 +13,16 @@ const memberOf = (release: string, changes: Partial<GroupMember> = {}): GroupMem
 	};
 };
 
-const planOf = (...members: readonly GroupMember[]) => groupPlanOf({
-	action: 'rollback', members, notes: [], resumes: null, place: 'kind',
+const planOf = (...members: readonly GroupMember[]) => buildGroupPlan({
+	action: 'rollback', members, notes: [], resumes: null, location: 'kind',
 });
 
 const three = planOf(memberOf('shop/db'), memberOf('shop/api', {after: ['shop/db']}), memberOf('shop/web', {after: ['shop/db', 'shop/api']}));
 
 const outcomeOf = (states: Readonly<Record<string, MemberState>>, stopping = false): GroupOutcome => {
-	let outcome = groupBefore(three);
+	let outcome = createInitialGroupOutcome(three);
 	for (const [release, state] of Object.entries(states)) {
-		outcome = withMember(outcome, release, {state, why: null});
+		outcome = updateMemberOutcome(outcome, release, {state, why: null});
 	}
 
 	return {...outcome, stopping, phase: 'done'};
@@ -36,7 +36,7 @@ describe('what is typed to confirm a group', () => {
 		[['c/a', 'b/a', 'a/a', 'a/b'], '4 releases in a, b and c'],
 		[['d/a', 'c/a', 'b/a', 'a/a', 'a/b'], '5 releases in 4 namespaces'],
 	])('%j', (releases, words) => {
-		expect(placeWords(releases)).toBe(words);
+		expect(formatGroupScope(releases)).toBe(words);
 	});
 });
 
@@ -49,8 +49,8 @@ describe('the digest of a group', () => {
 			planOf(db, {...api, after: ['shop/db']}),
 			planOf(db, {...api, skip: 'done'}),
 			planOf(db),
-			groupPlanOf({
-				action: 'uninstall', members: [db, api], notes: [], resumes: null, place: 'kind',
+			buildGroupPlan({
+				action: 'uninstall', members: [db, api], notes: [], resumes: null, location: 'kind',
 			}),
 		].map(({digest}) => digest);
 		expect(new Set(digests).size).toBe(digests.length);
@@ -60,24 +60,24 @@ describe('the digest of a group', () => {
 
 describe('a release whose turn it is', () => {
 	it.each([['failed', true], ['moved', true], ['blocked', true], ['not-run', true], ['done', false], ['skipped', false]] as const)('after one that is %s: blocked is %s', (state, blocked) => {
-		expect(blockOf(three.members[1]!, outcomeOf({'shop/db': state})) !== null).toBe(blocked);
+		expect(findMemberBlockReason(three.members[1]!, outcomeOf({'shop/db': state})) !== null).toBe(blocked);
 	});
 
 	it('ends as its problem says', () => {
-		expect(memberAtEnd(null, null).state).toBe('done');
-		expect(memberAtEnd(fail('action-failed', 'x').problem, null).state).toBe('failed');
-		expect(memberAtEnd(fail('moved', 'x').problem, null).state).toBe('moved');
-		expect(memberAtEnd(fail('plan-stopped', 'x').problem, null).state).toBe('moved');
-		expect(memberAtEnd(fail('unreachable', 'x').problem, null).state).toBe('not-run');
-		expect(memberAtEnd(fail('interrupted', 'x').problem, null)).toMatchObject({state: 'not-run', why: 'the group was stopped before it'});
+		expect(buildFinalMemberOutcome(null, null).state).toBe('done');
+		expect(buildFinalMemberOutcome(fail('action-failed', 'x').problem, null).state).toBe('failed');
+		expect(buildFinalMemberOutcome(fail('moved', 'x').problem, null).state).toBe('moved');
+		expect(buildFinalMemberOutcome(fail('plan-stopped', 'x').problem, null).state).toBe('moved');
+		expect(buildFinalMemberOutcome(fail('unreachable', 'x').problem, null).state).toBe('not-run');
+		expect(buildFinalMemberOutcome(fail('interrupted', 'x').problem, null)).toMatchObject({state: 'not-run', why: 'the group was stopped before it'});
 	});
 
 	it('ends the group where any other would meet the same trouble', () => {
-		expect(endsGroup(fail('unreachable', 'x').problem)).toBe(true);
-		expect(endsGroup(fail('state-unwritable', 'x').problem)).toBe(true);
-		expect(endsGroup(fail('action-failed', 'x').problem)).toBe(false);
-		expect(endsGroup(fail('moved', 'x').problem)).toBe(false);
-		expect(endsGroup(fail('forbidden', 'x').problem)).toBe(false);
+		expect(shouldAbortGroup(fail('unreachable', 'x').problem)).toBe(true);
+		expect(shouldAbortGroup(fail('state-unwritable', 'x').problem)).toBe(true);
+		expect(shouldAbortGroup(fail('action-failed', 'x').problem)).toBe(false);
+		expect(shouldAbortGroup(fail('moved', 'x').problem)).toBe(false);
+		expect(shouldAbortGroup(fail('forbidden', 'x').problem)).toBe(false);
 	});
 });
 
@@ -93,12 +93,12 @@ describe('the end of a group', () => {
 		[{...all, 'shop/api': 'moved', 'shop/web': 'blocked'}, false, 'moved'],
 		[{...all, 'shop/web': 'not-run'}, true, 'interrupted'],
 	] as const)('%j, stopped %s: %s', (states, stopping, code) => {
-		expect(groupProblem(outcomeOf(states, stopping))?.code ?? null).toBe(code);
+		expect(getGroupError(outcomeOf(states, stopping))?.code ?? null).toBe(code);
 	});
 
 	it('has the problem that kept one from being run, where nothing failed', () => {
 		const {problem} = fail('unreachable', 'The cluster does not answer.');
-		const outcome = withMember(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {...memberAtEnd(problem, null)});
-		expect(groupProblem(outcome)).toMatchObject({code: 'unreachable', message: '1 of 3 releases is rolled back; 2 were not run.\nshop/api was not run: The cluster does not answer.\nshop/web was not run: the group was stopped.'});
+		const outcome = updateMemberOutcome(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {...buildFinalMemberOutcome(problem, null)});
+		expect(getGroupError(outcome)).toMatchObject({code: 'unreachable', message: '1 of 3 releases is rolled back; 2 were not run.\nshop/api was not run: The cluster does not answer.\nshop/web was not run: the group was stopped.'});
 	});
 });

@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import {chooseLogs, type LogCandidate} from '../../../source/core/health/choose-logs.ts';
-import {judgePod, type JudgedPod} from '../../../source/core/health/pods/judge-pod.ts';
+import {evaluatePod, type EvaluatedPod} from '../../../source/core/health/pods/judge-pod.ts';
 import {later, pod, terminated, waiting, type ContainerInput} from './build.ts';
 
-const podOf = (name: string, container: ContainerInput, rest: Partial<JudgedPod> = {}): JudgedPod => ({...judgePod(pod({containers: [container], metadata: {name}}), [], later), ...rest});
+const podOf = (name: string, container: ContainerInput, rest: Partial<EvaluatedPod> = {}): EvaluatedPod => ({...evaluatePod(pod({containers: [container], metadata: {name}}), [], later), ...rest});
 const crashing: ContainerInput = {state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 5};
 const chosen = (candidates: readonly LogCandidate[], most = 3): readonly string[] => chooseLogs(candidates, most).map(({address, source: {pod: name, container, previous}}) => `${address}: ${name} ${container}${previous ? ' before' : ''}`);
 

@@ -1,14 +1,14 @@
 import {describe, expect, it} from 'vitest';
-import {readWarnings} from '../../../source/core/health/events.ts';
-import {prepareJudging, type JudgedObject, type Neighbours} from '../../../source/core/health/judge-object.ts';
-import {toldPods} from '../../../source/core/health/pods.ts';
-import type {Judgement} from '../../../source/core/health/types.ts';
+import {parseWarningEvents} from '../../../source/core/health/events.ts';
+import {createHealthEvaluator, type EvaluatedResource, type NamespaceHealthInputs} from '../../../source/core/health/judge-object.ts';
+import {toPodSummaries} from '../../../source/core/health/pods.ts';
+import type {HealthResult} from '../../../source/core/health/types.ts';
 import {at, condition, deployment, event, later, live, ownedBy, pod, rollingDeployment, terminated, waiting, type ContainerInput, type JsonObject, type PodInput} from './build.ts';
 
-type Around = Partial<Omit<Neighbours, 'warnings'>> & {readonly events?: readonly JsonObject[]};
+type Around = Partial<Omit<NamespaceHealthInputs, 'warnings'>> & {readonly events?: readonly JsonObject[]};
 
 const alone = {pods: [], between: [], classes: null, now: later};
-const judge = (object: JsonObject, {events = [], ...around}: Around = {}): JudgedObject => prepareJudging({...alone, ...around, warnings: readWarnings(events)})(object);
+const judge = (object: JsonObject, {events = [], ...around}: Around = {}): EvaluatedResource => createHealthEvaluator({...alone, ...around, warnings: parseWarningEvents(events)})(object);
 
 const set = (name: string, revision: number): JsonObject => live('apps/v1', 'ReplicaSet', {name, uid: `uid-${name}`, annotations: {'deployment.kubernetes.io/revision': String(revision)}, ...ownedBy('Deployment', 'web', 'uid-Deployment')});
 const podOf = (name: string, owners: JsonObject, container: ContainerInput, rest: PodInput = {}): JsonObject => pod({containers: [container], ...rest, metadata: {name, uid: `uid-${name}`, ...owners, ...rest.metadata}});
@@ -22,7 +22,7 @@ const likely = 'most likely it does not get ready by itself';
 const crash = 'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s';
 
 describe('a Deployment on its way', () => {
-	const rolled = (pods: readonly JsonObject[], rest: Around = {}): JudgedObject => judge(rollingDeployment, {pods, between: [set('web-old', 1), set('web-new', 2)], ...rest});
+	const rolled = (pods: readonly JsonObject[], rest: Around = {}): EvaluatedResource => judge(rollingDeployment, {pods, between: [set('web-old', 1), set('web-new', 2)], ...rest});
 
 	it('has failed when its pods crash, and says how sure that is', () => {
 		expect(rolled([webPod('a', crashing)])).toMatchObject({status: 'failed', reason: `0 of 2 replicas are available; pod a: ${crash}; ${likely}`});
@@ -75,7 +75,7 @@ describe('a Deployment on its way', () => {
 });
 
 describe('a Deployment that calls itself done', () => {
-	const done = (pods: readonly JsonObject[]): JudgedObject => judge(deployment(), {pods, between: [set('web-old', 1), set('web-new', 2)]});
+	const done = (pods: readonly JsonObject[]): EvaluatedResource => judge(deployment(), {pods, between: [set('web-old', 1), set('web-new', 2)]});
 
 	it('is ready with good pods, and with what is left over of others', () => {
 		expect(done([webPod('a', good), webPod('left', {}, evicted), webPod('old', crashing, {}, 'web-old'), webPod('going', good, {metadata: {deletionTimestamp: at(0)}})])).toMatchObject({status: 'ready', reason: '2 of 2 replicas are ready'});
@@ -188,7 +188,7 @@ describe('a claim', () => {
 	const unbound = 'no volume is bound to it yet';
 	const about = {about: {kind: 'PersistentVolumeClaim', name: 'data', uid: 'uid-PersistentVolumeClaim'}};
 
-	it.each<readonly [string, JsonObject, Around, Judgement]>([
+	it.each<readonly [string, JsonObject, Around, HealthResult]>([
 		['of a late class that nobody uses', claim({storageClassName: 'late'}), {classes: [late]}, {status: 'progressing', reason: `${unbound}; its class late makes a volume only for a pod that uses it, and none does: nothing is wrong with it`}],
 		['of a late class that a pod uses', claim({storageClassName: 'late'}), {classes: [late], pods: [user('a'), pod()]}, {status: 'progressing', reason: `${unbound}; its class late makes a volume only for a pod that uses it: it waits for a node for pod a`}],
 		['of a late class, where pods could not be read', claim({storageClassName: 'late'}), {classes: [late], pods: null}, {status: 'progressing', reason: `${unbound}; its class late makes a volume only for a pod that uses it`}],
@@ -222,7 +222,7 @@ describe('what has no pods', () => {
 describe('what is told of pods', () => {
 	it('is twenty at most, with all that people see and nothing else', () => {
 		const {pods} = judge(rollingDeployment, {pods: Array.from({length: 30}, (_, index) => webPod(`web-${index}`, index === 17 ? crashing : {})), between: [set('web-new', 1)]});
-		const told = toldPods(pods ?? []);
+		const told = toPodSummaries(pods ?? []);
 		expect(pods).toHaveLength(30);
 		expect(told).toHaveLength(20);
 		expect(told[0]).toEqual({name: 'web-17', namespace: 'shop', phase: 'Running', status: 'failed', ready: false, restarts: 5, reason: crash, container: 'web', started: true, previous: true});

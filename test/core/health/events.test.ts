@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {indexWarnings, mergeWarnings, readWarnings} from '../../../source/core/health/events.ts';
+import {indexWarnings, mergeWarnings, parseWarningEvents} from '../../../source/core/health/events.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {at, event, type JsonObject} from './build.ts';
 
@@ -15,11 +15,11 @@ const newer = (note: string, rest: JsonObject = {}): JsonObject => ({
 	...rest,
 });
 
-const merged = (...events: readonly JsonValue[]) => mergeWarnings(readWarnings(events));
+const merged = (...events: readonly JsonValue[]) => mergeWarnings(parseWarningEvents(events));
 
 describe('warning events', () => {
 	it('are read in the shape of v1', () => {
-		expect(readWarnings([event('Unhealthy', 'Readiness probe failed: timeout.\n', {count: 7, lastTimestamp: at(90), about: {fieldPath: 'spec.containers{web}'}})])).toEqual([{
+		expect(parseWarningEvents([event('Unhealthy', 'Readiness probe failed: timeout.\n', {count: 7, lastTimestamp: at(90), about: {fieldPath: 'spec.containers{web}'}})])).toEqual([{
 			object: 'Pod/shop/web-1',
 			about: {kind: 'Pod', namespace: 'shop', name: 'web-1', uid: 'uid-Pod'},
 			container: 'web',
@@ -32,18 +32,18 @@ describe('warning events', () => {
 	});
 
 	it('are read in the shape of events.k8s.io, whose counts and times stand elsewhere', () => {
-		expect(readWarnings([newer('0/2 nodes are available', {series: {count: 5, lastObservedTime: '2026-11-02T03:05:00.123456Z'}})])).toMatchObject([{object: 'Pod/shop/web-1', message: '0/2 nodes are available', count: 5, time: '2026-11-02T03:05:00.123456Z'}]);
-		expect(readWarnings([newer('', {deprecatedCount: 3, deprecatedLastTimestamp: at(50), eventTime: null})])).toMatchObject([{count: 3, time: at(50)}]);
-		expect(readWarnings([newer('')])).toMatchObject([{count: 1, time: at(20)}]);
+		expect(parseWarningEvents([newer('0/2 nodes are available', {series: {count: 5, lastObservedTime: '2026-11-02T03:05:00.123456Z'}})])).toMatchObject([{object: 'Pod/shop/web-1', message: '0/2 nodes are available', count: 5, time: '2026-11-02T03:05:00.123456Z'}]);
+		expect(parseWarningEvents([newer('', {deprecatedCount: 3, deprecatedLastTimestamp: at(50), eventTime: null})])).toMatchObject([{count: 3, time: at(50)}]);
+		expect(parseWarningEvents([newer('')])).toMatchObject([{count: 1, time: at(20)}]);
 	});
 
 	it('are warnings alone, and nothing else', () => {
-		expect(readWarnings([event('Pulled', 'Successfully pulled', {type: 'Normal'}), null, 'text', [], {}])).toEqual([]);
+		expect(parseWarningEvents([event('Pulled', 'Successfully pulled', {type: 'Normal'}), null, 'text', [], {}])).toEqual([]);
 	});
 
 	it('without a time, a count, a reason or an object are still read', () => {
-		expect(readWarnings([{type: 'Warning'}])).toEqual([{object: '/', about: {kind: '', namespace: null, name: '', uid: null}, container: null, reason: '', message: '', count: 1, time: null, at: 0}]);
-		expect(readWarnings([event('A', 'b', {lastTimestamp: 'soon', firstTimestamp: null, metadata: {}})])).toMatchObject([{time: null}]);
+		expect(parseWarningEvents([{type: 'Warning'}])).toEqual([{object: '/', about: {kind: '', namespace: null, name: '', uid: null}, container: null, reason: '', message: '', count: 1, time: null, at: 0}]);
+		expect(parseWarningEvents([event('A', 'b', {lastTimestamp: 'soon', firstTimestamp: null, metadata: {}})])).toMatchObject([{time: null}]);
 	});
 
 	it('come the newest first, those without a time last', () => {
@@ -73,7 +73,7 @@ describe('warning events', () => {
 	});
 
 	it('are found by object, and are not those of an earlier one of the same name', () => {
-		const about = indexWarnings(readWarnings([event('A', 'of this pod'), event('B', 'of the pod before', {about: {uid: 'uid-before'}}), event('C', 'without uid', {about: {uid: ''}}), event('D', 'elsewhere', {about: {namespace: 'other'}})]));
+		const about = indexWarnings(parseWarningEvents([event('A', 'of this pod'), event('B', 'of the pod before', {about: {uid: 'uid-before'}}), event('C', 'without uid', {about: {uid: ''}}), event('D', 'elsewhere', {about: {namespace: 'other'}})]));
 		const target = {kind: 'Pod', namespace: 'shop', name: 'web-1', uid: 'uid-Pod'};
 		expect(about(target).map(({reason}) => reason)).toEqual(['A', 'C']);
 		expect(about({...target, uid: null}).map(({reason}) => reason)).toEqual(['A', 'B', 'C']);

@@ -1,13 +1,13 @@
 import {describe, expect, it} from 'vitest';
-import {findFamilies, newestJob, newestReplicaSet} from '../../../source/core/health/family.ts';
-import {selects} from '../../../source/core/health/selector.ts';
+import {createDependentsFinder, findLatestJob, findLatestReplicaSet} from '../../../source/core/health/family.ts';
+import {matchesWorkloadSelector} from '../../../source/core/health/selector.ts';
 import {at, live, ownedBy, pod, type JsonObject} from './build.ts';
 
 const named = (objects: readonly unknown[]): readonly string[] => objects.map(object => (object as {readonly metadata: {readonly name: string}}).metadata.name);
 const owner = (kind: string, metadata: JsonObject = {}, spec: JsonObject = {}): JsonObject => live('apps/v1', kind, {...metadata, spec});
 const podOf = (name: string, metadata: JsonObject = {}): JsonObject => pod({metadata: {name, uid: `uid-${name}`, ...metadata}});
 const set = (name: string, metadata: JsonObject = {}): JsonObject => owner('ReplicaSet', {name, uid: `uid-${name}`, ...metadata});
-const behind = (object: JsonObject, pods: readonly JsonObject[], between: readonly JsonObject[] = []): readonly string[] => named(findFamilies(pods, between)(object).pods);
+const behind = (object: JsonObject, pods: readonly JsonObject[], between: readonly JsonObject[] = []): readonly string[] => named(createDependentsFinder(pods, between)(object).pods);
 
 const web = owner('Deployment', {}, {selector: {matchLabels: {app: 'web'}}});
 const ofWeb = ownedBy('Deployment', 'web', 'uid-Deployment');
@@ -21,7 +21,7 @@ describe('pods behind an object', () => {
 	it('are found through ReplicaSets and Jobs, which are told too', () => {
 		const sets = [set('web-1', ofWeb), set('web-2', ofWeb), set('api-1', ownedBy('Deployment', 'api', 'uid-api'))];
 		const pods = [podOf('a', ownedBy('ReplicaSet', 'web-1', 'uid-web-1')), podOf('b', ownedBy('ReplicaSet', 'web-2', 'uid-web-2')), podOf('c', ownedBy('ReplicaSet', 'api-1', 'uid-api-1'))];
-		const family = findFamilies(pods, sets)(web);
+		const family = createDependentsFinder(pods, sets)(web);
 		expect(named(family.pods).toSorted()).toEqual(['a', 'b']);
 		expect(named(family.between)).toEqual(['web-1', 'web-2']);
 
@@ -71,19 +71,19 @@ describe('pods behind an object', () => {
 describe('the newest', () => {
 	it('ReplicaSet is the one of the highest revision', () => {
 		const revision = (name: string, number: string): JsonObject => set(name, {annotations: {'deployment.kubernetes.io/revision': number}});
-		expect(named([newestReplicaSet([revision('a', '9'), revision('b', '10'), set('c')])])).toEqual(['b']);
-		expect(newestReplicaSet([])).toBeNull();
+		expect(named([findLatestReplicaSet([revision('a', '9'), revision('b', '10'), set('c')])])).toEqual(['b']);
+		expect(findLatestReplicaSet([])).toBeNull();
 	});
 
 	it('Job is the one that was made last', () => {
 		const job = (name: string, seconds: number): JsonObject => live('batch/v1', 'Job', {name, creationTimestamp: at(seconds)});
-		expect(named([newestJob([job('a', 10), job('b', 20), set('c')])])).toEqual(['b']);
-		expect(newestJob([set('c')])).toBeNull();
+		expect(named([findLatestJob([job('a', 10), job('b', 20), set('c')])])).toEqual(['b']);
+		expect(findLatestJob([set('c')])).toBeNull();
 	});
 });
 
 describe('a selector', () => {
-	const takes = (selector: JsonObject, labels: Readonly<Record<string, string>>): boolean => selects(owner('Deployment', {}, {selector}), labels);
+	const takes = (selector: JsonObject, labels: Readonly<Record<string, string>>): boolean => matchesWorkloadSelector(owner('Deployment', {}, {selector}), labels);
 	const expression = (operator: string, ...values: readonly string[]): JsonObject => ({matchExpressions: [{key: 'track', operator, values}]});
 
 	it.each([

@@ -1,13 +1,13 @@
 import {describe, expect, it} from 'vitest';
-import {healthOf} from '../../../source/core/health/health-of.ts';
-import type {HealthWord} from '../../../source/core/health/types.ts';
+import {evaluateResourceHealth} from '../../../source/core/health/health-of.ts';
+import type {HealthStatus} from '../../../source/core/health/types.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {at, condition, deployment, live, pod, rollingDeployment, terminated, waiting, type JsonObject} from './build.ts';
 
-type Row = readonly [what: string, object: JsonValue, status: HealthWord, reason: string | null];
+type Row = readonly [what: string, object: JsonValue, status: HealthStatus, reason: string | null];
 
-const check = (_what: string, object: JsonValue, status: HealthWord, reason: string | null): void => {
-	expect(healthOf(object)).toEqual({status, reason});
+const check = (_what: string, object: JsonValue, status: HealthStatus, reason: string | null): void => {
+	expect(evaluateResourceHealth(object)).toEqual({status, reason});
 };
 
 const widget = (status?: JsonObject, rest: JsonObject = {}): JsonObject => live('example.test/v1', 'Widget', {...rest, ...(status !== undefined && {status})});

@@ -1,13 +1,13 @@
 import {describe, expect, it} from 'vitest';
-import {readWarnings} from '../../../source/core/health/events.ts';
-import {judgePod, type JudgedPod} from '../../../source/core/health/pods/judge-pod.ts';
+import {parseWarningEvents} from '../../../source/core/health/events.ts';
+import {evaluatePod, type EvaluatedPod} from '../../../source/core/health/pods/judge-pod.ts';
 import {at, condition, event, later, pod, terminated, waiting, type ContainerInput, type JsonObject, type PodInput} from './build.ts';
 
-const judge = (input: PodInput, events: readonly JsonObject[] = [], now: number | null = later): JudgedPod => judgePod(pod(input), readWarnings(events), now);
+const judge = (input: PodInput, events: readonly JsonObject[] = [], now: number | null = later): EvaluatedPod => evaluatePod(pod(input), parseWarningEvents(events), now);
 
-type Row = readonly [what: string, input: PodInput, events: readonly JsonObject[], expected: Partial<JudgedPod>];
+type Row = readonly [what: string, input: PodInput, events: readonly JsonObject[], expected: Partial<EvaluatedPod>];
 
-const check = (_what: string, input: PodInput, events: readonly JsonObject[], expected: Partial<JudgedPod>): void => {
+const check = (_what: string, input: PodInput, events: readonly JsonObject[], expected: Partial<EvaluatedPod>): void => {
 	expect(judge(input, events)).toMatchObject(expected);
 };
 
@@ -17,7 +17,7 @@ const running = (rest: ContainerInput): PodInput => ({containers: [rest]});
 
 describe('a crash loop', () => {
 	it.each<Row>([
-		['says how the last run ended', crash(terminated(1)), [], {status: 'failed', sure: false, container: 'web', started: true, previous: true, restarts: 5, reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s'}],
+		['says how the last run ended', crash(terminated(1)), [], {status: 'failed', isDefinite: false, container: 'web', started: true, previous: true, restarts: 5, reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s'}],
 		['out of memory, with the limit', crash(terminated(137, {reason: 'OOMKilled'}), {spec: {resources: {limits: {memory: '64Mi'}}}}), [], {reason: 'container web crashes again and again (5 restarts): its last run was killed after 3 s for using more memory than its limit of 64Mi (OOMKilled, exit code 137)'}],
 		['out of memory, without a limit', crash(terminated(137, {reason: 'OOMKilled'})), [], {reason: 'container web crashes again and again (5 restarts): its last run was killed after 3 s for using more memory than it may (OOMKilled, exit code 137)'}],
 		['by a signal', crash(terminated(0, {reason: 'Error', signal: 9})), [], {reason: 'container web crashes again and again (5 restarts): its last run ended by signal 9 after 3 s'}],
@@ -51,26 +51,26 @@ describe('an image', () => {
 	const pulled = (message: string): JsonObject => event('Failed', message, {about: {fieldPath: 'spec.containers{web}'}});
 
 	it.each<Row>([
-		['by what a newer kubelet says', pending(waiting('ImagePullBackOff', 'Back-off pulling image "registry.example.test/web:1.8.0": ErrImagePull: failed to resolve reference: not found')), [], {status: 'failed', sure: false, container: 'web', started: false, reason: `${image}: failed to resolve reference: not found`}],
+		['by what a newer kubelet says', pending(waiting('ImagePullBackOff', 'Back-off pulling image "registry.example.test/web:1.8.0": ErrImagePull: failed to resolve reference: not found')), [], {status: 'failed', isDefinite: false, container: 'web', started: false, reason: `${image}: failed to resolve reference: not found`}],
 		['by the event of an older one', pending(waiting('ImagePullBackOff', 'Back-off pulling image "registry.example.test/web:1.8.0"')), [event('Failed', 'Error: ImagePullBackOff', {lastTimestamp: at(70)}), pulled('Failed to pull image "registry.example.test/web:1.8.0": rpc error: code = Unknown desc = unauthorized')], {reason: `${image}: rpc error: code = Unknown desc = unauthorized`}],
 		['by nothing', pending(waiting('ImagePullBackOff', 'Back-off pulling image')), [], {reason: image}],
-		['the first time', pending(waiting('ErrImagePull', 'rpc error: code = NotFound desc = no such tag')), [], {status: 'failed', sure: false, reason: `${image}: rpc error: code = NotFound desc = no such tag`}],
-		['whose name is none', pending(waiting('InvalidImageName', 'Failed to apply default image tag "Web:": couldn\'t parse image name "Web:": invalid reference format'), {spec: {image: 'Web:'}}), [], {status: 'failed', sure: true, reason: 'container web cannot get its image Web:: couldn\'t parse image name "Web:": invalid reference format'}],
-		['that may not be pulled', pending(waiting('ErrImageNeverPull', 'Container image "web" is not present with pull policy of Never')), [], {status: 'failed', sure: true, reason: `${image}: Container image "web" is not present with pull policy of Never`}],
+		['the first time', pending(waiting('ErrImagePull', 'rpc error: code = NotFound desc = no such tag')), [], {status: 'failed', isDefinite: false, reason: `${image}: rpc error: code = NotFound desc = no such tag`}],
+		['whose name is none', pending(waiting('InvalidImageName', 'Failed to apply default image tag "Web:": couldn\'t parse image name "Web:": invalid reference format'), {spec: {image: 'Web:'}}), [], {status: 'failed', isDefinite: true, reason: 'container web cannot get its image Web:: couldn\'t parse image name "Web:": invalid reference format'}],
+		['that may not be pulled', pending(waiting('ErrImageNeverPull', 'Container image "web" is not present with pull policy of Never')), [], {status: 'failed', isDefinite: true, reason: `${image}: Container image "web" is not present with pull policy of Never`}],
 		['after it ran before', pending(waiting('ErrImagePull', 'not found'), {lastState: terminated(1), restarts: 1}), [], {started: true, previous: true}],
 	])('%s', check);
 });
 
 describe('a container that does not begin', () => {
 	it.each<Row>([
-		['for want of a Secret', pending(waiting('CreateContainerConfigError', 'secret "api-auth" not found')), [], {status: 'failed', sure: true, started: false, reason: 'container web cannot be started (CreateContainerConfigError): secret "api-auth" not found'}],
-		['for its runtime', pending(waiting('CreateContainerError', 'context deadline exceeded')), [], {status: 'failed', sure: false, reason: 'container web cannot be started (CreateContainerError): context deadline exceeded'}],
+		['for want of a Secret', pending(waiting('CreateContainerConfigError', 'secret "api-auth" not found')), [], {status: 'failed', isDefinite: true, started: false, reason: 'container web cannot be started (CreateContainerConfigError): secret "api-auth" not found'}],
+		['for its runtime', pending(waiting('CreateContainerError', 'context deadline exceeded')), [], {status: 'failed', isDefinite: false, reason: 'container web cannot be started (CreateContainerError): context deadline exceeded'}],
 		['for its program', running({state: waiting('RunContainerError', 'failed to create shim task')}), [], {status: 'failed', reason: 'container web cannot be started (RunContainerError): failed to create shim task'}],
 		['yet', pending(waiting('ContainerCreating')), [], {status: 'progressing', container: 'web', started: false, reason: 'container web is being created'}],
 		['for a reason that nobody knows', pending(waiting('Thawing', 'ice')), [], {status: 'progressing', reason: 'container web waits (Thawing): ice'}],
 		['without any state', {phase: 'Pending', containers: [], spec: {containers: [{name: 'web'}]}}, [], {status: 'progressing', reason: 'container web is being created'}],
-		['for a volume that is not there', pending(waiting('ContainerCreating')), [event('FailedMount', 'MountVolume.SetUp failed for volume "config" : configmap "api-config" not found')], {status: 'failed', sure: true, reason: 'container web is being created; FailedMount: MountVolume.SetUp failed for volume "config" : configmap "api-config" not found'}],
-		['for a volume that is elsewhere', pending(waiting('ContainerCreating')), [event('FailedAttachVolume', 'Multi-Attach error for volume "pvc-1" Volume is already used by pod(s) web-0')], {status: 'progressing', sure: false, reason: 'container web is being created; FailedAttachVolume: Multi-Attach error for volume "pvc-1" Volume is already used by pod(s) web-0'}],
+		['for a volume that is not there', pending(waiting('ContainerCreating')), [event('FailedMount', 'MountVolume.SetUp failed for volume "config" : configmap "api-config" not found')], {status: 'failed', isDefinite: true, reason: 'container web is being created; FailedMount: MountVolume.SetUp failed for volume "config" : configmap "api-config" not found'}],
+		['for a volume that is elsewhere', pending(waiting('ContainerCreating')), [event('FailedAttachVolume', 'Multi-Attach error for volume "pvc-1" Volume is already used by pod(s) web-0')], {status: 'progressing', isDefinite: false, reason: 'container web is being created; FailedAttachVolume: Multi-Attach error for volume "pvc-1" Volume is already used by pod(s) web-0'}],
 		['for its network', pending(waiting('ContainerCreating')), [event('FailedCreatePodSandBox', 'failed to assign an IP address to container')], {status: 'progressing', reason: 'container web is being created; FailedCreatePodSandBox: failed to assign an IP address to container'}],
 		['while an older warning is about something else', pending(waiting('ContainerCreating')), [event('FailedScheduling', '0/2 nodes are available')], {reason: 'container web is being created'}],
 	])('%s', check);
@@ -115,7 +115,7 @@ describe('a node', () => {
 	const unscheduled = (message: string, rest: PodInput = {}): PodInput => ({phase: 'Pending', containers: [], conditions: [condition('PodScheduled', 'False', 'Unschedulable', message)], ...rest, spec: {nodeName: null, containers: [{name: 'web'}], ...rest.spec}});
 
 	it.each<Row>([
-		['that does not exist', unscheduled('0/3 nodes are available: 3 Insufficient cpu.'), [], {status: 'failed', sure: false, container: null, reason: 'no node takes it: 0/3 nodes are available: 3 Insufficient cpu'}],
+		['that does not exist', unscheduled('0/3 nodes are available: 3 Insufficient cpu.'), [], {status: 'failed', isDefinite: false, container: null, reason: 'no node takes it: 0/3 nodes are available: 3 Insufficient cpu'}],
 		['that is not wanted yet', unscheduled('', {conditions: [condition('PodScheduled', 'False', 'SchedulingGated')], spec: {schedulingGates: [{name: 'example.test/quota'}]}}), [], {status: 'progressing', reason: 'it is held back from scheduling by the gate example.test/quota'}],
 		['that nobody looked for', unscheduled('', {conditions: []}), [], {status: 'progressing', reason: 'no scheduler has looked at it yet'}],
 		['that another scheduler chooses', unscheduled('', {conditions: [], spec: {schedulerName: 'batch'}}), [], {reason: 'no scheduler has looked at it yet (it wants batch)'}],

@@ -4,9 +4,9 @@ import path from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {parseAllDocuments} from 'yaml';
-import {readWarnings} from '../../../source/core/health/events.ts';
-import {prepareJudging, type JudgedObject, type Neighbours} from '../../../source/core/health/judge-object.ts';
-import type {HealthWord} from '../../../source/core/health/types.ts';
+import {parseWarningEvents} from '../../../source/core/health/events.ts';
+import {createHealthEvaluator, type EvaluatedResource, type NamespaceHealthInputs} from '../../../source/core/health/judge-object.ts';
+import type {HealthStatus} from '../../../source/core/health/types.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import type {JsonObject} from './build.ts';
 
@@ -15,25 +15,25 @@ type Recorded = JsonObject & {readonly kind: string; readonly metadata: {readonl
 const recorded = parseAllDocuments(readFileSync(path.join(import.meta.dirname, '../../../fixtures/health/recorded.yaml'), 'utf8'), {version: '1.1'}).map(document => document.toJS() as Recorded);
 
 const of = (namespace: string | null, ...kinds: readonly string[]): readonly Recorded[] => recorded.filter(({kind, metadata}) => kinds.includes(kind) && (metadata.namespace ?? null) === namespace);
-const around = (namespace: string | null): Neighbours => ({
+const around = (namespace: string | null): NamespaceHealthInputs => ({
 	pods: of(namespace, 'Pod'),
 	between: of(namespace, 'ReplicaSet', 'Job'),
-	warnings: readWarnings(of(namespace, 'Event')),
+	warnings: parseWarningEvents(of(namespace, 'Event')),
 	classes: of(null, 'StorageClass'),
 	now: Date.parse('2026-11-02T03:14:09Z') + 60_000,
 });
 
-const judge = (name: string): JudgedObject => {
+const judge = (name: string): EvaluatedResource => {
 	const [kind, own] = name.split('/');
 	const object = recorded.find(candidate => candidate.kind === kind && candidate.metadata.name === own)!;
-	return prepareJudging(around(object.metadata.namespace ?? null))(object);
+	return createHealthEvaluator(around(object.metadata.namespace ?? null))(object);
 };
 
 const crash = String.raw`container web crashes again and again \(5 restarts\): its last run ended with exit code 1 after 0 s; most likely it does not get ready by itself`;
 const noNode = String.raw`no node takes it: 0/2 nodes are available: 2 Insufficient cpu\..*; most likely it does not get ready by itself`;
 
 describe('what a cluster was seen to hold', () => {
-	it.each<readonly [string, HealthWord, string]>([
+	it.each<readonly [string, HealthStatus, string]>([
 		['Deployment/ready', 'ready', '2 of 2 replicas are ready'],
 		['Deployment/zero', 'ready', 'it is scaled to 0 replicas, so nothing runs'],
 		['Deployment/unready', 'progressing', String.raw`0 of 2 replicas are available; pod unready-\w+-\w+: container web runs and is not ready`],
@@ -104,7 +104,7 @@ const withDamage = (value: JsonValue, position: number, damage: JsonValue): Json
 };
 
 describe('whatever stands in an object', () => {
-	const words = new Set<HealthWord>(['ready', 'progressing', 'failed', 'unknown']);
+	const words = new Set<HealthStatus>(['ready', 'progressing', 'failed', 'unknown']);
 	const shop = around('shop');
 
 	it('is judged, and never throws', () => {
@@ -112,7 +112,7 @@ describe('whatever stands in an object', () => {
 		fc.assert(fc.property(fc.constantFrom(...recorded), fc.nat(300), anything, (object, position, damage) => {
 			const damaged = withDamage(object, position, damage);
 			const pods = [...shop.pods ?? [], ...[damaged].filter(value => typeof value === 'object' && value !== null && !Array.isArray(value)) as JsonObject[]];
-			const {status, reason} = prepareJudging({...shop, pods, warnings: readWarnings([...of('shop', 'Event'), damaged])})(damaged);
+			const {status, reason} = createHealthEvaluator({...shop, pods, warnings: parseWarningEvents([...of('shop', 'Event'), damaged])})(damaged);
 			expect(words.has(status)).toBe(true);
 			expect(!reason?.includes('\n')).toBe(true);
 			expect(reason ?? '').not.toMatch(/undefined|NaN|\[object/v);

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import type {AnomalyCode, LedgerRecord} from '../../../source/core/ledger/types.ts';
+import type {AnomalyCode, ReleaseRecord} from '../../../source/core/ledger/types.ts';
 import {at, buildHistory, buildRecord, historyOf, type RecordInput} from '../../build/record.ts';
 
 const codes = (...inputs: readonly RecordInput[]): readonly AnomalyCode[] => buildHistory(...inputs).anomalies.map(({code}) => code);
@@ -10,7 +10,7 @@ const only = (code: AnomalyCode, ...inputs: readonly RecordInput[]): {readonly r
 	return anomalies[0]!;
 };
 
-const sized = (record: LedgerRecord, payload: number): LedgerRecord => ({...record, decoded: {
+const sized = (record: ReleaseRecord, payload: number): ReleaseRecord => ({...record, decoded: {
 	...record.decoded!, sizes: {payload, json: 1, parts: {manifest: 700, values: 200, files: 90, notes: 10}},
 }});
 

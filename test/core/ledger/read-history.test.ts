@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {lastRevision} from '../../../source/core/ledger/believed.ts';
-import {groupReleases} from '../../../source/core/ledger/group-releases.ts';
-import {judgeLock} from '../../../source/core/ledger/judge-lock.ts';
-import {readHistory} from '../../../source/core/ledger/read-history.ts';
+import {getLastRevision} from '../../../source/core/ledger/believed.ts';
+import {buildReleaseRows} from '../../../source/core/ledger/group-releases.ts';
+import {evaluateLock} from '../../../source/core/ledger/judge-lock.ts';
+import {buildHistory as readHistory} from '../../../source/core/ledger/read-history.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import {recommendRevision} from '../../../source/core/runbook/recommend.ts';
 import {at, buildHistory, buildRecord, buildUnread, historyOf, type RecordInput} from '../../build/record.ts';
@@ -89,7 +89,7 @@ describe('what Helm believes', () => {
 			buildRecord({revision: 3, labels: {name: 'other'}}),
 		);
 		expect(history.believed).toEqual({last: 1, deployed: 1});
-		expect(lastRevision(history)?.revision).toBe(1);
+		expect(getLastRevision(history)?.revision).toBe(1);
 	});
 
 	it('is nothing where no record decodes', () => {
@@ -213,12 +213,12 @@ describe('any mixture of records', () => {
 			expect(history.revisions).toHaveLength(records.length);
 			expect(history.believed).toEqual(reversed.believed);
 			expect(history.anomalies.map(({code}) => code).toSorted()).toEqual(reversed.anomalies.map(({code}) => code).toSorted());
-			judgeLock(history, {
+			evaluateLock(history, {
 				now: null, nowIsFloor: true, staleAfter: 900, clientDead: null,
 			});
 			const {revision} = recommendRevision(history);
 			expect(revision === null || history.revisions.some(candidate => candidate.revision === revision)).toBe(true);
-			expect(groupReleases(records).reduce((sum, row) => sum + row.revisions, 0)).toBe(records.length);
+			expect(buildReleaseRows(records).reduce((sum, row) => sum + row.revisions, 0)).toBe(records.length);
 		}), {numRuns: 300});
 	});
 });

@@ -2,11 +2,11 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {groupReleases} from '../../../source/core/ledger/group-releases.ts';
-import type {AnomalyCode, History, LedgerRecord, ReleaseRow} from '../../../source/core/ledger/types.ts';
-import {readObjects} from '../../../source/core/object/read-objects.ts';
+import {buildReleaseRows} from '../../../source/core/ledger/group-releases.ts';
+import type {AnomalyCode, History, ReleaseRecord, ReleaseRow} from '../../../source/core/ledger/types.ts';
+import {parseObjectDump} from '../../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
-import {ownersOf} from '../../../source/core/runbook/owners.ts';
+import {findExternalOwners} from '../../../source/core/runbook/owners.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {historyOf, start} from '../../build/record.ts';
@@ -102,9 +102,9 @@ const expected: Readonly<Record<string, Expected>> = {
 };
 
 const read = (name: string): {readonly history: History; readonly row: ReleaseRow; readonly created: number} => {
-	const {records} = readObjects(readFileSync(path.join(folder, name), 'utf8'), name);
-	const ledger: readonly LedgerRecord[] = records.map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 64 * 1024 * 1024})}));
-	return {history: historyOf(...ledger), row: groupReleases(ledger)[0]!, created: Math.max(...records.map(({object}) => Date.parse(object.createdAt ?? '')))};
+	const {records} = parseObjectDump(readFileSync(path.join(folder, name), 'utf8'), name);
+	const ledger: readonly ReleaseRecord[] = records.map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 64 * 1024 * 1024})}));
+	return {history: historyOf(...ledger), row: buildReleaseRows(ledger)[0]!, created: Math.max(...records.map(({object}) => Date.parse(object.createdAt ?? '')))};
 };
 
 const files = readdirSync(folder).filter(file => file.endsWith('.yaml'));
@@ -125,7 +125,7 @@ describe.each(files)('%s', file => {
 	});
 
 	it('is judged an hour later', () => {
-		const found = triage({...buildFacts(history, {now: ((created - start) / 1000) + 3600}), owners: ownersOf(history)});
+		const found = triage({...buildFacts(history, {now: ((created - start) / 1000) + 3600}), owners: findExternalOwners(history)});
 		expect(found.findings.map(({row: id}) => id)).toEqual(what?.findings ?? []);
 		expect(found.recommended?.id).toBe(what?.recommended);
 		expect(found.target.revision).toBe(what?.target);

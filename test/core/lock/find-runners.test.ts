@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {findRunners, isYounger, type SoughtClient} from '../../../source/core/lock/find-runners.ts';
-import {usualNamespaces} from '../../../source/core/lock/runner-kinds.ts';
-import {runnerInWords} from '../../../source/core/lock/words.ts';
+import {findRunners, startedAfterRecord, type HelmClientQuery} from '../../../source/core/lock/find-runners.ts';
+import {commonRunnerNamespaces} from '../../../source/core/lock/runner-kinds.ts';
+import {describeRunnerPod} from '../../../source/core/lock/words.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {at, start} from '../../build/record.ts';
 
@@ -30,11 +30,11 @@ const pod = ({name = 'runner', labels = {}, annotations = {}, image = 'registry.
 	},
 });
 
-const sought: SoughtClient = {
+const sought: HelmClientQuery = {
 	release: 'web', namespace: 'shop', since: start + 100_000, writer: 'Helm',
 };
 
-const found = (input: PodInput, over: Partial<SoughtClient> = {}) => findRunners([pod(input)], {...sought, ...over});
+const found = (input: PodInput, over: Partial<HelmClientQuery> = {}) => findRunners([pod(input)], {...sought, ...over});
 
 const gitlab = {annotations: {'job.runner.gitlab.com/id': '1'}};
 
@@ -56,7 +56,7 @@ describe('findRunners', () => {
 		['a pod that runs Helm', {image: 'alpine/helm:3.22.0'}],
 	] as const)('knows %s that ran while the record was made: %j', (words, input) => {
 		expect(found(input)).toMatchObject([{
-			words, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null,
+			label: words, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null,
 		}]);
 	});
 
@@ -101,10 +101,10 @@ describe('findRunners', () => {
 		const flux = {labels: {app: 'helm-controller'}, started: 110};
 		expect(found(flux)).toEqual([]);
 		const [runner] = found(flux, {writer: 'helm-controller'});
-		expect(runner).toMatchObject({words: 'Flux\'s helm-controller', tie: 'writer', started: start + 110_000});
-		expect(isYounger(runner!, start + 100_000)).toBe(true);
-		expect(isYounger({started: start + 101_000}, start + 100_000)).toBe(false);
-		expect(isYounger({started: null}, start)).toBe(false);
+		expect(runner).toMatchObject({label: 'Flux\'s helm-controller', tie: 'writer', started: start + 110_000});
+		expect(startedAfterRecord(runner!, start + 100_000)).toBe(true);
+		expect(startedAfterRecord({started: start + 101_000}, start + 100_000)).toBe(false);
+		expect(startedAfterRecord({started: null}, start)).toBe(false);
 	});
 
 	it('takes a name for a text, whatever it holds', () => {
@@ -116,14 +116,14 @@ describe('findRunners', () => {
 
 	it('is told in words', () => {
 		const [runner] = found({...gitlab, ended: 160});
-		expect(runnerInWords(runner!, start + 220_000)).toBe('pod ci/runner (a GitLab runner) ran while the record was made, so that its client may have been in there; it ended, 1 min ago');
-		expect(runnerInWords({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000)).toBe('pod ci/runner (a GitLab runner) works on this release by its command; it has run for 1 min');
+		expect(describeRunnerPod(runner!, start + 220_000)).toBe('pod ci/runner (a GitLab runner) ran while the record was made, so that its client may have been in there; it ended, 1 min ago');
+		expect(describeRunnerPod({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000)).toBe('pod ci/runner (a GitLab runner) works on this release by its command; it has run for 1 min');
 	});
 });
 
 describe('the namespaces where runners usually are', () => {
 	it('are few and distinct', () => {
-		expect(new Set(usualNamespaces).size).toBe(usualNamespaces.length);
-		expect(usualNamespaces.length).toBeLessThan(25);
+		expect(new Set(commonRunnerNamespaces).size).toBe(commonRunnerNamespaces.length);
+		expect(commonRunnerNamespaces.length).toBeLessThan(25);
 	});
 });

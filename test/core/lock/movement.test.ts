@@ -1,19 +1,19 @@
 import {describe, expect, it} from 'vitest';
 import {compareSamples} from '../../../source/core/lock/movement.ts';
-import type {Sample, SampledObject} from '../../../source/core/lock/types.ts';
-import {movementInWords, quietInWords} from '../../../source/core/lock/words.ts';
-import type {Writer} from '../../../source/core/object/stored-object.ts';
+import type {ActivitySample, SampledObject} from '../../../source/core/lock/types.ts';
+import {describeObservedChange, describeInactivity} from '../../../source/core/lock/words.ts';
+import type {FieldManagerEntry} from '../../../source/core/object/stored-object.ts';
 import {at, buildObject, start, type RecordInput} from '../../build/record.ts';
 
-const by = (manager: string, seconds: number, subresource: string | null = null): Writer => ({
+const by = (manager: string, seconds: number, subresource: string | null = null): FieldManagerEntry => ({
 	manager, operation: 'Update', subresource, time: at(seconds),
 });
 
-const deployment = (version: string, ...writers: readonly Writer[]): SampledObject => ({
+const deployment = (version: string, ...writers: readonly FieldManagerEntry[]): SampledObject => ({
 	address: 'Deployment.apps/shop/web', uid: 'one', resourceVersion: version, writers,
 });
 
-const sample = (object: SampledObject | null | undefined, ...records: readonly RecordInput[]): Sample => ({
+const sample = (object: SampledObject | null | undefined, ...records: readonly RecordInput[]): ActivitySample => ({
 	records: records.map(record => buildObject(record)),
 	objects: new Map(object === undefined ? [] : [['Deployment.apps/shop/web', object]]),
 });
@@ -27,7 +27,7 @@ describe('compareSamples', () => {
 	it('finds nothing where nothing was written, and says how much it looked at', () => {
 		const samples = compareSamples(sample(quiet, pending), sample(quiet, pending), 20);
 		expect(samples).toEqual({seconds: 20, moved: [], objects: 1});
-		expect(quietInWords(samples)).toBe('nothing moved in 20 s: the records and 1 object of the manifest stayed as they were, which proves nothing');
+		expect(describeInactivity(samples)).toBe('nothing moved in 20 s: the records and 1 object of the manifest stayed as they were, which proves nothing');
 	});
 
 	it.each([
@@ -67,7 +67,7 @@ describe('compareSamples', () => {
 	it('sees records, and tells what Helm did first', () => {
 		const before = sample(quiet, {revision: 1}, pending);
 		const rewritten = {...buildObject({...pending, written: 130}), resourceVersion: '999'};
-		const after: Sample = {...sample(deployment('8', by('kubectl-edit', 131)), {revision: 1}), records: [buildObject({revision: 1}), rewritten, buildObject({revision: 3, created: 132})]};
+		const after: ActivitySample = {...sample(deployment('8', by('kubectl-edit', 131)), {revision: 1}), records: [buildObject({revision: 1}), rewritten, buildObject({revision: 3, created: 132})]};
 		expect(compareSamples(before, after, 20).moved.map(({what, change, byHelm}) => [what, change, byHelm])).toEqual([
 			['record 2', 'written', true],
 			['record 3', 'made', true],
@@ -80,8 +80,8 @@ describe('compareSamples', () => {
 describe('a movement in words', () => {
 	it('says who, what and when', () => {
 		const [movement] = moved(quiet, deployment('8', by('helm', 130)));
-		expect(movementInWords(movement!, start + 133_000)).toBe('helm wrote Deployment.apps/shop/web, 3 s ago');
-		expect(movementInWords({...movement!, manager: null, at: null, change: 'made'}, null)).toBe('somebody whom the server does not name made Deployment.apps/shop/web');
-		expect(movementInWords({...movement!, change: 'taken away'}, start)).toBe('Deployment.apps/shop/web was taken away');
+		expect(describeObservedChange(movement!, start + 133_000)).toBe('helm wrote Deployment.apps/shop/web, 3 s ago');
+		expect(describeObservedChange({...movement!, manager: null, at: null, change: 'made'}, null)).toBe('somebody whom the server does not name made Deployment.apps/shop/web');
+		expect(describeObservedChange({...movement!, change: 'taken away'}, start)).toBe('Deployment.apps/shop/web was taken away');
 	});
 });

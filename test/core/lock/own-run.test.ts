@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JournalEntry} from '../../../source/core/journal/journal-text.ts';
-import {ownRunInWords, ownRunOf} from '../../../source/core/lock/own-run.ts';
+import {describeUnfinishedHelmRun, findUnfinishedHelmRun} from '../../../source/core/lock/own-run.ts';
 
 const at = (seconds: number): string => new Date(Date.parse('2026-11-30T02:00:00Z') + (seconds * 1000)).toISOString();
 
@@ -16,15 +16,15 @@ const helm = (seconds: number) => ({pid: 4711, started: Date.parse(at(seconds)),
 
 describe('a run of ours without an end', () => {
 	it('is found with the Helm that still runs for it', () => {
-		const run = ownRunOf(begun, [helm(600), helm(3)], now);
+		const run = findUnfinishedHelmRun(begun, [helm(600), helm(3)], now);
 		expect(run).toMatchObject({person: 'rita', action: 'rollback', helm: {pid: 4711}});
-		expect(ownRunInWords(run!)).toBe('helm-triage began a rollback here 1 min ago (rita), and its Helm (process 4711) still runs on this machine: waiting for Deployment/web');
+		expect(describeUnfinishedHelmRun(run!)).toBe('helm-triage began a rollback here 1 min ago (rita), and its Helm (process 4711) still runs on this machine: waiting for Deployment/web');
 	});
 
 	it('is told without a Helm where none of that time runs any more', () => {
-		const run = ownRunOf(begun, [helm(600)], now);
+		const run = findUnfinishedHelmRun(begun, [helm(600)], now);
 		expect(run?.helm).toBeNull();
-		expect(ownRunInWords(run!)).toBe('helm-triage began a rollback here 1 min ago (rita) and did not see its end; no Helm of it runs on this machine');
+		expect(describeUnfinishedHelmRun(run!)).toBe('helm-triage began a rollback here 1 min ago (rita) and did not see its end; no Helm of it runs on this machine');
 	});
 
 	it.each([
@@ -34,10 +34,10 @@ describe('a run of ours without an end', () => {
 		['nothing was ever run', [line(0, null, 'started'), line(1, 'backup', 'done')]],
 		['there is no journal', []],
 	])('is none where %s', (_, entries) => {
-		expect(ownRunOf(entries, [helm(3)], now)).toBeNull();
+		expect(findUnfinishedHelmRun(entries, [helm(3)], now)).toBeNull();
 	});
 
 	it('is the last one: an end of another plan is none of it', () => {
-		expect(ownRunOf([line(-100, 'run', 'started', 'b'), ...begun, line(60, 'run', 'exit 0', 'b')], [], now)).toMatchObject({started: Date.parse(at(2))});
+		expect(findUnfinishedHelmRun([line(-100, 'run', 'started', 'b'), ...begun, line(60, 'run', 'exit 0', 'b')], [], now)).toMatchObject({started: Date.parse(at(2))});
 	});
 });

@@ -1,13 +1,13 @@
 import {describe, expect, it} from 'vitest';
-import {addressOf, isNamespaced} from '../../../source/core/manifest/address.ts';
-import {manifestObjects} from '../../../source/core/manifest/objects.ts';
+import {formatResourceAddress, isNamespaced} from '../../../source/core/manifest/address.ts';
+import {resolveManifestObjects} from '../../../source/core/manifest/objects.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 
 describe('addresses', () => {
 	it('have no dot for the core group and no namespace part for cluster-scoped objects', () => {
-		expect(addressOf({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'})).toBe('Deployment.apps/shop/web');
-		expect(addressOf({apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web'})).toBe('Service/shop/web');
-		expect(addressOf({apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', namespace: null, name: 'system:x'})).toBe('ClusterRole.rbac.authorization.k8s.io/system:x');
+		expect(formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'})).toBe('Deployment.apps/shop/web');
+		expect(formatResourceAddress({apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web'})).toBe('Service/shop/web');
+		expect(formatResourceAddress({apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', namespace: null, name: 'system:x'})).toBe('ClusterRole.rbac.authorization.k8s.io/system:x');
 	});
 });
 
@@ -49,7 +49,7 @@ metadata: {generateName: d-}
 ---
 kind: Broken
 `;
-		expect(manifestObjects(splitManifest(manifest), 'shop', null).map(({address}) => address)).toEqual(['ConfigMap/shop/a', 'ConfigMap/other/b', 'Namespace/c']);
+		expect(resolveManifestObjects(splitManifest(manifest), 'shop', null).map(({address}) => address)).toEqual(['ConfigMap/shop/a', 'ConfigMap/other/b', 'Namespace/c']);
 	});
 
 	it('of a kind that their own definitions declare go where these say, unless a server says otherwise', () => {
@@ -63,7 +63,7 @@ apiVersion: example.test/v1
 kind: Wide
 metadata: {name: a}
 `;
-		const placed = (served: Parameters<typeof manifestObjects>[2]) => manifestObjects(splitManifest(manifest), 'shop', served).at(-1)?.address;
+		const placed = (served: Parameters<typeof resolveManifestObjects>[2]) => resolveManifestObjects(splitManifest(manifest), 'shop', served).at(-1)?.address;
 		expect(placed(null)).toBe('Wide.example.test/a');
 		expect(placed([])).toBe('Wide.example.test/a');
 		expect(placed([{apiVersion: 'example.test/v1', kind: 'Wide', namespaced: true}])).toBe('Wide.example.test/shop/a');

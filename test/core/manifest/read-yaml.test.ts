@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {readYaml} from '../../../source/core/manifest/read-yaml.ts';
+import {parseHelmYaml} from '../../../source/core/manifest/read-yaml.ts';
 import {printYaml} from '../../../source/core/print/yaml.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const value = (text: string): unknown => {
-	const read = readYaml(text);
+	const read = parseHelmYaml(text);
 	return read.ok ? read.value : `${read.message} (${read.offset})`;
 };
 
@@ -76,18 +76,18 @@ describe('keys', () => {
 	});
 
 	it('that become one text are reported, merged ones too', () => {
-		expect(readYaml('1: a\n"1": b\n')).toMatchObject({ok: true, ambiguous: [5]});
-		expect(readYaml('1: a\n1.0: b\n')).toMatchObject({ok: true, ambiguous: [5]});
-		expect(readYaml('yes: a\non: b\n')).toMatchObject({ok: true, ambiguous: []});
-		expect(readYaml('a: &a {1: b}\nc: {"1": d, <<: *a}\n')).toMatchObject({ok: true, ambiguous: [25]});
+		expect(parseHelmYaml('1: a\n"1": b\n')).toMatchObject({ok: true, ambiguous: [5]});
+		expect(parseHelmYaml('1: a\n1.0: b\n')).toMatchObject({ok: true, ambiguous: [5]});
+		expect(parseHelmYaml('yes: a\non: b\n')).toMatchObject({ok: true, ambiguous: []});
+		expect(parseHelmYaml('a: &a {1: b}\nc: {"1": d, <<: *a}\n')).toMatchObject({ok: true, ambiguous: [25]});
 	});
 });
 
 describe('places', () => {
 	it('are those of entries and items', () => {
 		const text = 'a: &x\n- b: 1\n- [c,\n   d]\ne: *x\n';
-		const read = readYaml(text, {hasPlaces: true});
-		const {value: found, places} = read as Extract<typeof read, {readonly ok: true}>;
+		const read = parseHelmYaml(text, {withRanges: true});
+		const {value: found, locations: places} = read as Extract<typeof read, {readonly ok: true}>;
 		const {a} = found as {readonly a: readonly object[]};
 		const cut = (collection: object, part: string | number): string => {
 			const {start, end} = places!.get(collection)!.get(part)!;
@@ -100,8 +100,8 @@ describe('places', () => {
 	});
 
 	it('are not kept unasked', () => {
-		expect(readYaml('a: b\n')).toMatchObject({ok: true, places: null, start: 0});
-		expect(readYaml('# c\n\n  a: b\n')).toMatchObject({ok: true, start: 7});
+		expect(parseHelmYaml('a: b\n')).toMatchObject({ok: true, locations: null, start: 0});
+		expect(parseHelmYaml('# c\n\n  a: b\n')).toMatchObject({ok: true, start: 7});
 	});
 });
 
@@ -135,7 +135,7 @@ describe('any value', () => {
 		const piece = fc.oneof(fc.constantFrom('\n', '\n  ', '- ', '? ', ': ', ':', ',', '[', ']', '{', '}', '&a ', '*a', '!!int ', '! ', '"', '\'', '|\n', '>2\n', '#', '<<: ', '1', '.inf', '\r', '\u{2028}', '\t', '%YAML 1.1\n', '---\n', '...\n', '\\'), fc.string({maxLength: 4, unit: 'binary'}));
 		fc.assert(fc.property(fc.array(piece, {maxLength: 30}), pieces => {
 			const text = pieces.join('');
-			const read = readYaml(text, {hasPlaces: true});
+			const read = parseHelmYaml(text, {withRanges: true});
 			const offsets = read.ok ? [read.start, ...read.rounded, ...read.ambiguous] : [read.offset];
 			expect(offsets.every(offset => offset >= 0 && offset <= text.length)).toBe(true);
 		}), {numRuns: 2000});

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {chunks} from '../../../source/core/manifest/chunks.ts';
+import {splitRawDocuments} from '../../../source/core/manifest/chunks.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
@@ -196,7 +196,7 @@ describe('values', () => {
 	it('are what Helm\'s reader gives', () => {
 		const manifest = `---\n${configMap('a')}data: {mode: 0755, on: yes, size: 1e3, "yes": no}\nlist: [1_000, ~, 22:22, 2024-02-29]\n`;
 		expect(splitManifest(manifest)[0]!.value).toEqual({
-			apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'a'}, data: {mode: 493, true: true, size: 1000, yes: false}, list: [1000, null, '22:22', '2024-02-29'],
+			apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'a'}, data: {mode: 493, true: true, size: 1000, isSet: false}, list: [1000, null, '22:22', '2024-02-29'],
 		});
 	});
 
@@ -292,7 +292,7 @@ describe('any text', () => {
 		fc.assert(fc.property(fc.array(piece, {maxLength: 40}), pieces => {
 			const text = pieces.join('');
 			const found = splitManifest(text);
-			for (const chunk of chunks(text)) {
+			for (const chunk of splitRawDocuments(text)) {
 				expect(found.some(document => document.text === chunk.text || document.listed !== null)).toBe(true);
 			}
 		}), {numRuns: 300});

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {successorOf, wasTakenAway} from '../../../source/core/manifest/successors.ts';
+import {findReplacementApi, isRemovedBuiltInApi} from '../../../source/core/manifest/successors.ts';
 
 const served = (...names: readonly string[]) => names.map(name => {
 	const [apiVersion = '', kind = ''] = name.split(' ');
@@ -7,7 +7,7 @@ const served = (...names: readonly string[]) => names.map(name => {
 });
 
 const of = (name: string, ...names: readonly string[]): string | null => {
-	const found = successorOf(served(name)[0]!, served(...names));
+	const found = findReplacementApi(served(name)[0]!, served(...names));
 	return found === null ? null : `${found.apiVersion} ${found.kind}`;
 };
 
@@ -21,7 +21,7 @@ describe('the successor of a kind that is gone', () => {
 		['rbac.authorization.k8s.io/v1alpha1 ClusterRoleBinding', 'rbac.authorization.k8s.io/v1 ClusterRoleBinding'],
 	])('of %s is %s', (gone, successor) => {
 		expect(of(gone, successor)).toBe(successor);
-		expect(wasTakenAway(served(gone)[0]!)).toBe(true);
+		expect(isRemovedBuiltInApi(served(gone)[0]!)).toBe(true);
 	});
 
 	it('is looked for step by step, over versions that are gone as well', () => {
@@ -40,6 +40,6 @@ describe('the successor of a kind that is gone', () => {
 		expect(of('shop.example.test/v1alpha1 Widget', 'shop.example.test/v1beta2 Widget', 'shop.example.test/v1 Widget', 'shop.example.test/v2alpha1 Widget', 'other.example.test/v3 Widget')).toBe('shop.example.test/v1 Widget');
 		expect(of('shop.example.test/v1alpha1 Widget', 'shop.example.test/v1beta1 Widget', 'shop.example.test/v1beta10 Widget', 'shop.example.test/odd Widget')).toBe('shop.example.test/v1beta10 Widget');
 		expect(of('shop.example.test/v1 Widget', 'shop.example.test/v2 Gadget')).toBe(null);
-		expect(wasTakenAway({apiVersion: 'shop.example.test/v1', kind: 'Widget'})).toBe(false);
+		expect(isRemovedBuiltInApi({apiVersion: 'shop.example.test/v1', kind: 'Widget'})).toBe(false);
 	});
 });

@@ -3,8 +3,8 @@ import {createHash} from 'node:crypto';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {chunks} from '../../../source/core/manifest/chunks.ts';
-import {readYaml} from '../../../source/core/manifest/read-yaml.ts';
+import {splitRawDocuments} from '../../../source/core/manifest/chunks.ts';
+import {parseHelmYaml} from '../../../source/core/manifest/read-yaml.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const folder = path.join(import.meta.dirname, '../../../fixtures/manifests');
@@ -22,7 +22,7 @@ const digests = parse<Readonly<Record<string, ReadonlyArray<string | null>>>>(re
 
 const expectSame = (rows: readonly Row[]): void => {
 	const mismatches = rows.flatMap(([text, ...json]) => {
-		const found = readYaml(text);
+		const found = parseHelmYaml(text);
 		const seen = found.ok ? [found.value] : [];
 		return JSON.stringify(sorted(seen)) === JSON.stringify(sorted(json as JsonValue[])) ? [] : [{text, expected: json, found: seen}];
 	});
@@ -60,8 +60,8 @@ describe('Helm\'s reader of YAML and ours', () => {
 	});
 
 	it.each(Object.keys(digests))('read every document of %s alike', file => {
-		const found = [...chunks(read(file))].map(({text}) => {
-			const value = readYaml(text.endsWith('\n') ? text : `${text}\n`);
+		const found = [...splitRawDocuments(read(file))].map(({text}) => {
+			const value = parseHelmYaml(text.endsWith('\n') ? text : `${text}\n`);
 			return value.ok ? digest(value.value) : null;
 		});
 		expect(found).toEqual(digests[file]);

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
-import {isKeptAtUninstall, uninstallPolicy} from '../../../source/core/manifest/uninstall-policy.ts';
+import {isKeptAtUninstall, getUninstallPolicy} from '../../../source/core/manifest/uninstall-policy.ts';
 
-const policies = (manifest: string): ReadonlyArray<readonly [string | null, boolean]> => splitManifest(manifest).map(document => [uninstallPolicy(document), isKeptAtUninstall(document)]);
+const policies = (manifest: string): ReadonlyArray<readonly [string | null, boolean]> => splitManifest(manifest).map(document => [getUninstallPolicy(document), isKeptAtUninstall(document)]);
 
 describe('the policy that an uninstall reads', () => {
 	it('is the object\'s own, in any case and trimmed', () => {

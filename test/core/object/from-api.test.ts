@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {storedObjectFromApi} from '../../../source/core/object/from-api.ts';
+import {parseStoredObject} from '../../../source/core/object/from-api.ts';
 
 const metadata = {
 	name: 'sh.helm.release.v1.web.v3',
@@ -19,7 +19,7 @@ const metadata = {
 };
 
 it('takes the metadata of a whole object', () => {
-	expect(storedObjectFromApi({
+	expect(parseStoredObject({
 		apiVersion: 'v1', kind: 'Secret', type: 'helm.sh/release.v1', metadata, data: {release: 'x'},
 	}, 'ConfigMap', 'dump.json#1')).toEqual({
 		driver: 'secret',
@@ -45,7 +45,7 @@ it('takes the metadata of a whole object', () => {
 });
 
 it('takes metadata alone, whose kind the request knows', () => {
-	expect(storedObjectFromApi({kind: 'PartialObjectMetadata', metadata: {name: 'a'}}, 'ConfigMap')).toEqual({
+	expect(parseStoredObject({kind: 'PartialObjectMetadata', metadata: {name: 'a'}}, 'ConfigMap')).toEqual({
 		driver: 'configmap',
 		kind: 'ConfigMap',
 		namespace: null,
@@ -62,10 +62,10 @@ it('takes metadata alone, whose kind the request knows', () => {
 });
 
 it.each([null, undefined, 1, 'a', [], {}, {metadata: null}, {metadata: []}, {metadata: {name: {}}}])('gives null for %j', value => {
-	expect(storedObjectFromApi(value, 'Secret')).toBeNull();
+	expect(parseStoredObject(value, 'Secret')).toBeNull();
 });
 
 it('gives keys such as __proto__ no meaning', () => {
 	const value: unknown = JSON.parse('{"metadata":{"name":"a","labels":{"__proto__":"x","constructor":"y"}}}');
-	expect(Object.entries(storedObjectFromApi(value, 'Secret')!.labels)).toEqual([['__proto__', 'x'], ['constructor', 'y']]);
+	expect(Object.entries(parseStoredObject(value, 'Secret')!.labels)).toEqual([['__proto__', 'x'], ['constructor', 'y']]);
 });

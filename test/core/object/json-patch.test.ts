@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {applyJsonPatch, keysIn, pointerOf, valueAtPointer, type JsonPatchOperation} from '../../../source/core/object/json-patch.ts';
+import {applyJsonPatch, splitJsonPointer, toJsonPointer, resolveJsonPointer, type JsonPatchOperation} from '../../../source/core/object/json-patch.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 describe('a JSON pointer', () => {
 	it('keeps every key, slashes and tildes included', () => {
-		expect(pointerOf(['metadata', 'annotations', 'meta.helm.sh/release-name'])).toBe('/metadata/annotations/meta.helm.sh~1release-name');
+		expect(toJsonPointer(['metadata', 'annotations', 'meta.helm.sh/release-name'])).toBe('/metadata/annotations/meta.helm.sh~1release-name');
 		fc.assert(fc.property(fc.array(fc.string()), keys => {
-			expect(keysIn(pointerOf(keys))).toEqual(keys);
+			expect(splitJsonPointer(toJsonPointer(keys))).toEqual(keys);
 		}));
 	});
 
 	it('leads into mappings and lists, and to null, which is a value', () => {
 		const document = {a: [{b: null}], '': 1};
-		expect(valueAtPointer(document, '/a/0/b')).toEqual({value: null});
-		expect(valueAtPointer(document, '/')).toEqual({value: 1});
-		expect(valueAtPointer(document, '')).toEqual({value: document});
+		expect(resolveJsonPointer(document, '/a/0/b')).toEqual({value: null});
+		expect(resolveJsonPointer(document, '/')).toEqual({value: 1});
+		expect(resolveJsonPointer(document, '')).toEqual({value: document});
 		for (const pointer of ['/a/1', '/a/00', '/a/-', '/b', '/a/0/b/c', '/toString']) {
-			expect(valueAtPointer(document, pointer)).toBeNull();
+			expect(resolveJsonPointer(document, pointer)).toBeNull();
 		}
 	});
 });
@@ -55,8 +55,8 @@ describe('a JSON patch', () => {
 	it('tests whatever stands there, whole', () => {
 		fc.assert(fc.property(fc.jsonValue(), fc.string(), (value, key) => {
 			const document = {[key]: value as JsonValue};
-			const path = pointerOf([key]);
-			expect(applyJsonPatch(document, [{op: 'test', path, value: valueAtPointer(document, path)!.value}]).ok).toBe(true);
+			const path = toJsonPointer([key]);
+			expect(applyJsonPatch(document, [{op: 'test', path, value: resolveJsonPointer(document, path)!.value}]).ok).toBe(true);
 		}));
 	});
 });

@@ -1,12 +1,12 @@
 import {Buffer} from 'node:buffer';
 import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {readObjects, type ReadObjects} from '../../../source/core/object/read-objects.ts';
+import {parseObjectDump, type ParsedObjectDump} from '../../../source/core/object/read-objects.ts';
 import {inBase64, payloadOf, releaseJson, secretValue} from '../record/make.ts';
 
 const payload = payloadOf(releaseJson);
 const secret = secretValue(payload);
-const read = (text: string): ReadObjects => readObjects(text, 'dump.yaml');
+const read = (text: string): ParsedObjectDump => parseObjectDump(text, 'dump.yaml');
 const origins = (text: string): ReadonlyArray<string | null> => read(text).records.map(({object}) => object.origin);
 const service = {apiVersion: 'v1', kind: 'Service', metadata: {name: 'web', namespace: 'shop'}};
 

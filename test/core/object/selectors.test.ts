@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {fieldSelector, labelSelector} from '../../../source/core/object/selectors.ts';
+import {parseFieldSelector, parseLabelSelector} from '../../../source/core/object/selectors.ts';
 
 const object = {
 	type: 'Warning',
@@ -35,17 +35,17 @@ describe('a label selector', () => {
 		['app in (api,web),tier=back', false],
 		['app.kubernetes.io/managed-by=Helm', true],
 	])('%s: %s', (selector, selected) => {
-		expect(labelSelector(selector)!(object)).toBe(selected);
+		expect(parseLabelSelector(selector)!(object)).toBe(selected);
 	});
 
 	it('finds nothing of an object without labels but what asks for none', () => {
-		expect(labelSelector('app')!({})).toBe(false);
-		expect(labelSelector('!app')!({metadata: {}})).toBe(true);
-		expect(labelSelector('constructor')!(object)).toBe(false);
+		expect(parseLabelSelector('app')!({})).toBe(false);
+		expect(parseLabelSelector('!app')!({metadata: {}})).toBe(true);
+		expect(parseLabelSelector('constructor')!(object)).toBe(false);
 	});
 
 	it.each(['a=b=c', 'a in (b', '=b', 'a b', 'a in b'])('%s is none', selector => {
-		expect(labelSelector(selector)).toBeNull();
+		expect(parseLabelSelector(selector)).toBeNull();
 	});
 });
 
@@ -61,10 +61,10 @@ describe('a field selector', () => {
 		['none.name!=x', true],
 		['count=3', true],
 	])('%s: %s', (selector, selected) => {
-		expect(fieldSelector(selector)!(object)).toBe(selected);
+		expect(parseFieldSelector(selector)!(object)).toBe(selected);
 	});
 
 	it('without a value to compare with is none', () => {
-		expect(fieldSelector('metadata.name')).toBeNull();
+		expect(parseFieldSelector('metadata.name')).toBeNull();
 	});
 });

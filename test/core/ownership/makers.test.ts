@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {keeps} from '../../../source/core/ownership/makers.ts';
-import {toolMarks, toolOfManager} from '../../../source/core/ownership/tool-marks.ts';
+import {managesRelease} from '../../../source/core/ownership/makers.ts';
+import {findToolMarkers, findToolByFieldManager} from '../../../source/core/ownership/tool-marks.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const web = {name: 'web', namespace: 'shop'};
@@ -19,7 +19,7 @@ describe('an object that keeps a release', () => {
 		['a Release of Crossplane', 'Release', object({name: 'web'}, {forProvider: {namespace: 'shop'}})],
 		['a Release under another name', 'Release', object({name: 'x', annotations: {'crossplane.io/external-name': 'web'}}, {forProvider: {namespace: 'shop'}})],
 	])('is %s', (_, kind, value) => {
-		expect(keeps(kind, value, kind === 'HelmRelease' && JSON.stringify(value).includes('"targetNamespace":"a"') ? {name: 'a-b', namespace: 'a'} : web)).toBe(true);
+		expect(managesRelease(kind, value, kind === 'HelmRelease' && JSON.stringify(value).includes('"targetNamespace":"a"') ? {name: 'a-b', namespace: 'a'} : web)).toBe(true);
 	});
 
 	it.each<readonly [string, string, JsonValue]>([
@@ -29,12 +29,12 @@ describe('an object that keeps a release', () => {
 		['something else of that name', 'ConfigMap', object({name: 'web', namespace: 'shop'})],
 		['nothing', 'HelmRelease', null],
 	])('is not %s', (_, kind, value) => {
-		expect(keeps(kind, value, web)).toBe(false);
+		expect(managesRelease(kind, value, web)).toBe(false);
 	});
 });
 
 describe('the marks of tools on an object', () => {
-	const marks = (metadata: Part): readonly string[] => toolMarks({metadata}).map(({tool, mark}) => `${tool}: ${mark}`);
+	const marks = (metadata: Part): readonly string[] => findToolMarkers({metadata}).map(({tool, mark}) => `${tool}: ${mark}`);
 
 	it('are keys of Flux and Argo CD, the set id of Fleet, and who writes it', () => {
 		expect(marks({labels: {'helm.toolkit.fluxcd.io/name': 'web'}, annotations: {'argocd.argoproj.io/tracking-id': 'x', 'objectset.rio.cattle.io/id': 'default-web'}})).toEqual(['flux: helm.toolkit.fluxcd.io/name', 'argocd: argocd.argoproj.io/tracking-id', 'fleet: objectset.rio.cattle.io/id']);
@@ -45,7 +45,7 @@ describe('the marks of tools on an object', () => {
 		expect(marks({annotations: {'objectset.rio.cattle.io/id': '', 'objectset.rio.cattle.io/owner-gvk': 'k3s.cattle.io/v1, Kind=Addon'}})).toEqual([]);
 		expect(marks({annotations: {'objectset.rio.cattle.io/id': 'fleet-manage-agent', 'objectset.rio.cattle.io/owner-gvk': 'management.cattle.io/v3, Kind=Cluster'}})).toEqual([]);
 		expect(marks({managedFields: [{manager: 'argocd-controller', operation: 'Update', subresource: 'status'}]})).toEqual([]);
-		expect(['helm', 'Helm', 'kubectl-edit'].map(manager => toolOfManager(manager))).toEqual([null, null, null]);
-		expect(toolOfManager('terraform-provider-helm_v2.13.0_x5')).toBe('terraform');
+		expect(['helm', 'Helm', 'kubectl-edit'].map(manager => findToolByFieldManager(manager))).toEqual([null, null, null]);
+		expect(findToolByFieldManager('terraform-provider-helm_v2.13.0_x5')).toBe('terraform');
 	});
 });

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {namedObject} from '../../../source/core/ownership/named-object.ts';
+import {resolveResourceAddress} from '../../../source/core/ownership/named-object.ts';
 
 const kinds = [
 	{apiVersion: 'v1', kind: 'ConfigMap', namespaced: true},
@@ -9,7 +9,7 @@ const kinds = [
 ];
 
 const of = (address: string): string => {
-	const found = namedObject(address, kinds, 'shop');
+	const found = resolveResourceAddress(address, kinds, 'shop');
 	return found === null ? 'none' : [found.apiVersion, found.kind, found.namespace ?? '-', found.name].join(' ');
 };
 

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import type {FoundHookObject, TriedWrite} from '../../../source/core/plan/rehearsal/tried.ts';
-import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
+import type {LiveHookResource, DryRunResult} from '../../../source/core/plan/rehearsal/tried.ts';
+import {buildRollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
 import type {RollbackPlan} from '../../../source/core/plan/types.ts';
-import {known, type Known} from '../../../source/core/problem/known.ts';
+import {toKnown, type MaybeKnown} from '../../../source/core/problem/known.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {policyOf} from '../../build/policy.ts';
 import {configMaps, factsOf, historyOf, hookOf, objectOf, type Changes} from './release.ts';
@@ -25,10 +25,10 @@ const job = (status: JsonValue): JsonValue => ({
 
 const ended = (type: string): JsonValue => job({conditions: [{type, status: 'True'}]});
 
-const there = (live: JsonValue, tried: TriedWrite | null = null, at = address): ReadonlyMap<string, FoundHookObject> => new Map([[at, {live: known(live), tried}]]);
+const there = (live: JsonValue, tried: DryRunResult | null = null, at = address): ReadonlyMap<string, LiveHookResource> => new Map([[at, {live: toKnown(live), dryRunResult: tried}]]);
 
 /** The plan of going back to revision 1, whose hook this is. */
-const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes = {}): RollbackPlan => rollbackPlan(factsOf(historyOf(
+const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes = {}): RollbackPlan => buildRollbackPlan(factsOf(historyOf(
 	{
 		revision: 1, status: 'superseded', applyMethod, hooks: [hook(choice)], manifest: configMaps('web'),
 	},
@@ -41,7 +41,7 @@ const codesOf = (plan: RollbackPlan): readonly string[] => plan.reasons.filter((
 
 const messageOf = ({reasons}: RollbackPlan): string | undefined => reasons.find(({code}) => code.startsWith('hook-object'))?.message;
 
-const applied: TriedWrite = {kind: 'applied', value: null, conflicts: []};
+const applied: DryRunResult = {kind: 'applied', value: null, conflicts: []};
 
 describe('an object of an earlier run of a hook', () => {
 	it('makes the hook fail where Helm applies client-side, of whatever kind it is', () => {
@@ -60,7 +60,7 @@ describe('an object of an earlier run of a hook', () => {
 		expect(accepted.reasons.filter(({code}) => code === 'hook-object-exists')).toMatchObject([{acknowledged: true}]);
 	});
 
-	it.each<readonly [string, JsonValue, TriedWrite, string]>([
+	it.each<readonly [string, JsonValue, DryRunResult, string]>([
 		['failed', ended('Failed'), applied, 'hook-object-fails'],
 		['still at work', job({active: 1}), applied, 'hook-object-exists'],
 		['of another template', ended('Complete'), {
@@ -95,7 +95,7 @@ describe('an object of an earlier run of a hook', () => {
 	});
 
 	it('that may not be read is never taken for one that is not there', () => {
-		const unread: Known<JsonValue> = {known: false, why: 'forbidden', verb: 'get Job'};
-		expect(codesOf(planOf({}, 'ssa', {hookObjects: new Map([[address, {live: unread, tried: null}]])}))).toEqual([`object-unread ${address}`]);
+		const unread: MaybeKnown<JsonValue> = {known: false, why: 'forbidden', verb: 'get Job'};
+		expect(codesOf(planOf({}, 'ssa', {hookObjects: new Map([[address, {live: unread, dryRunResult: null}]])}))).toEqual([`object-unread ${address}`]);
 	});
 });

@@ -1,22 +1,22 @@
 import {describe, expect, it} from 'vitest';
-import {builtInProtection, isProtectedPlace, type Protection} from '../../../source/core/plan/protected.ts';
-import {glob} from '../../../source/core/text/glob.ts';
+import {defaultProtection, isProtectedTarget, type ProtectionConfig} from '../../../source/core/plan/protected.ts';
+import {createGlob} from '../../../source/core/text/glob.ts';
 
-const globs = (...names: readonly string[]) => names.map(name => glob(name));
+const globs = (...names: readonly string[]) => names.map(name => createGlob(name));
 
-const protection: Protection = {
+const protection: ProtectionConfig = {
 	also: {contexts: globs('acme-*'), namespaces: globs('payments')},
 	except: {contexts: globs('live-demo', 'acme-dev'), namespaces: globs('live-docs')},
 };
 
-const isHeld = (context: string | null, namespace: string, by = protection): boolean => isProtectedPlace(by, {context, namespace});
+const isHeld = (context: string | null, namespace: string, by = protection): boolean => isProtectedTarget(by, {context, namespace});
 
 describe('a protected place', () => {
 	it('looks like production, where nobody says otherwise', () => {
-		expect(isHeld('prod-eu', 'shop', builtInProtection)).toBe(true);
-		expect(isHeld('kind', 'shop-live', builtInProtection)).toBe(true);
-		expect(isHeld('acme-eu', 'payments', builtInProtection)).toBe(false);
-		expect(isHeld(null, 'shop', builtInProtection)).toBe(false);
+		expect(isHeld('prod-eu', 'shop', defaultProtection)).toBe(true);
+		expect(isHeld('kind', 'shop-live', defaultProtection)).toBe(true);
+		expect(isHeld('acme-eu', 'payments', defaultProtection)).toBe(false);
+		expect(isHeld(null, 'shop', defaultProtection)).toBe(false);
 	});
 
 	it('is one that the config names, by its context or its namespace', () => {

@@ -1,14 +1,14 @@
 /** What a rehearsal says of objects that are there: fields, refusals, autoscalers, images, records that go. */
 import {describe, expect, it} from 'vitest';
-import {printPath} from '../../../source/core/drift/path.ts';
-import {prunedRecords} from '../../../source/core/plan/rehearsal/prunes.ts';
-import {refusalByServer} from '../../../source/core/plan/rehearsal/refusal.ts';
-import type {TriedWrite} from '../../../source/core/plan/rehearsal/tried.ts';
-import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
-import {tellPolicy} from '../../../source/core/plan/tell-policy.ts';
+import {formatFieldPath} from '../../../source/core/drift/path.ts';
+import {predictPrunedRecords} from '../../../source/core/plan/rehearsal/prunes.ts';
+import {inferRejectionFromDryRun} from '../../../source/core/plan/rehearsal/refusal.ts';
+import type {DryRunResult} from '../../../source/core/plan/rehearsal/tried.ts';
+import {buildRollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
+import {formatPlanPolicy} from '../../../source/core/plan/tell-policy.ts';
 import type {PlannedObject, RollbackPlan} from '../../../source/core/plan/types.ts';
-import {builtIn, flagsOf} from '../../../source/core/policy/policy.ts';
-import {known} from '../../../source/core/problem/known.ts';
+import {defaultPolicyValues, getPolicyFlags} from '../../../source/core/policy/policy.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {policyOf} from '../../build/policy.ts';
 import {configMaps, factsOf, historyOf, hookOf, liveAt, objectOf, type Changes, type Told} from './release.ts';
@@ -38,12 +38,12 @@ const told = (applyMethod: string | undefined): readonly Told[] => [
 
 const planOf = (records: readonly Told[], changes: Changes): RollbackPlan => {
 	const history = historyOf(...records);
-	return rollbackPlan(factsOf(history, 1, changes));
+	return buildRollbackPlan(factsOf(history, 1, changes));
 };
 
 const objectIn = ({objects}: RollbackPlan, wanted = address): PlannedObject => objects.find(object => object.address === wanted)!;
 
-const fieldsOf = (plan: RollbackPlan): readonly string[] => objectIn(plan).fields.map(({path, live, wanted, outcome}) => `${printPath(path)} ${JSON.stringify(live)} ${JSON.stringify(wanted)} ${outcome}`);
+const fieldsOf = (plan: RollbackPlan): readonly string[] => objectIn(plan).fields.map(({path, live, wanted, outcome}) => `${formatFieldPath(path)} ${JSON.stringify(live)} ${JSON.stringify(wanted)} ${outcome}`);
 
 const codes = ({reasons}: RollbackPlan): readonly string[] => reasons.map(({code}) => code);
 
@@ -73,8 +73,8 @@ describe('the fields of an object that is there', () => {
 	});
 
 	it('that the API server itself takes for the same are none', () => {
-		const answer: TriedWrite = {kind: 'applied', value: {spec: {template: {spec: {containers: [{name: 'web', image: 'registry.example.test/web:2'}]}}}}, conflicts: []};
-		expect(objectIn(planOf(told('ssa'), {...live(2), tried: new Map([[address, answer]])}))).toMatchObject({change: 'same'});
+		const answer: DryRunResult = {kind: 'applied', value: {spec: {template: {spec: {containers: [{name: 'web', image: 'registry.example.test/web:2'}]}}}}, conflicts: []};
+		expect(objectIn(planOf(told('ssa'), {...live(2), dryRunResult: new Map([[address, answer]])}))).toMatchObject({change: 'same'});
 	});
 
 	it('of a custom resource survive where the two revisions agree', () => {
@@ -106,8 +106,8 @@ describe('an object that is refused', () => {
 	});
 
 	it('is none where the API server says that it takes it', () => {
-		const answer: TriedWrite = {kind: 'applied', value: {}, conflicts: [{manager: 'helm', subresource: null, path: '.spec.replicas'}]};
-		expect(codes(planOf(told('ssa'), {...live(2, byHand), tried: new Map([[address, answer]])}))).toEqual([]);
+		const answer: DryRunResult = {kind: 'applied', value: {}, conflicts: [{manager: 'helm', subresource: null, path: '.spec.replicas'}]};
+		expect(codes(planOf(told('ssa'), {...live(2, byHand), dryRunResult: new Map([[address, answer]])}))).toEqual([]);
 	});
 
 	it('by force on a client-side rollback stops: Helm finds the clash after it has written', () => {
@@ -118,25 +118,25 @@ describe('an object that is refused', () => {
 		const records: readonly Told[] = [{revision: 1, status: 'superseded', manifest: deployment(2)}, {revision: 2, status: 'failed', manifest: deployment(2)}];
 		const [, deployed] = running(2, 'registry.example.test/web:1');
 		const other = deployed.known ? {...deployed.value as Record<string, JsonValue>, spec: {replicas: 2, selector: {matchLabels: {app: 'other'}}}} : null;
-		expect(codes(planOf(records, {live: new Map([[address, known(other)]])}))).toEqual(['refused']);
+		expect(codes(planOf(records, {live: new Map([[address, toKnown(other)]])}))).toEqual(['refused']);
 	});
 
 	it('by the API server\'s own word stops with it', () => {
-		const answer: TriedWrite = {kind: 'refused', code: 'invalid', message: 'Deployment.apps "web" is invalid: spec.x: Required value', verb: null};
-		const plan = planOf(told('ssa'), {...live(2), tried: new Map([[address, answer]])});
+		const answer: DryRunResult = {kind: 'refused', code: 'invalid', message: 'Deployment.apps "web" is invalid: spec.x: Required value', verb: null};
+		const plan = planOf(told('ssa'), {...live(2), dryRunResult: new Map([[address, answer]])});
 		expect(plan.reasons).toMatchObject([{code: 'refused', message: expect.stringContaining('spec.x: Required value') as string}]);
 	});
 
 	it('on its creation stops Helm there', () => {
-		const answer: TriedWrite = {kind: 'refused', code: 'forbidden', message: 'exceeded quota: small', verb: null};
+		const answer: DryRunResult = {kind: 'refused', code: 'forbidden', message: 'exceeded quota: small', verb: null};
 		const records: readonly Told[] = [{revision: 1, status: 'superseded', manifest: configMaps('web')}, {revision: 2, status: 'failed'}];
-		const plan = planOf(records, {live: new Map([['ConfigMap/shop/web', known(null)]]), tried: new Map([['ConfigMap/shop/web', answer]])});
+		const plan = planOf(records, {live: new Map([['ConfigMap/shop/web', toKnown(null)]]), dryRunResult: new Map([['ConfigMap/shop/web', answer]])});
 		expect(plan.reasons[0]).toMatchObject({code: 'refused', message: expect.stringContaining('Helm stops at an object that it cannot create') as string});
 	});
 });
 
 describe('what a refused dry run says', () => {
-	const refused = (code: Extract<TriedWrite, {kind: 'refused'}>['code'], message: string, verb: string | null = null): TriedWrite => ({
+	const refused = (code: Extract<DryRunResult, {kind: 'refused'}>['code'], message: string, verb: string | null = null): DryRunResult => ({
 		kind: 'refused', code, message, verb,
 	});
 
@@ -155,7 +155,7 @@ describe('what a refused dry run says', () => {
 		['nothing, where a webhook forbids dry runs', refused('dry-run-forbidden', 'does not support dry run'), 'ssa', true, null],
 		['nothing, where nobody asked', {kind: 'not-tried', why: 'no server'} as const, 'ssa', true, null],
 	] as const)('is %s', (...[, tried, method, exists, code]) => {
-		expect(refusalByServer(tried, method, exists)?.code ?? null).toBe(code);
+		expect(inferRejectionFromDryRun(tried, method, exists)?.code ?? null).toBe(code);
 	});
 });
 
@@ -165,7 +165,7 @@ describe('an autoscaler', () => {
 	it('that raised the replicas stops until acknowledged, known by its object or by who wrote', () => {
 		const surroundings = {scaledByAutoscaler: () => 'HorizontalPodAutoscaler web'};
 		const message = expect.stringContaining('HorizontalPodAutoscaler web has raised it to 6 replicas; Helm sets 2') as string;
-		expect(planOf(told(undefined), {...live(6), surroundings}).reasons).toMatchObject([{
+		expect(planOf(told(undefined), {...live(6), clusterContext: surroundings}).reasons).toMatchObject([{
 			code: 'autoscaled', object: address, acknowledge: 'autoscaled', message,
 		}]);
 		expect(codes(planOf(told(undefined), live(6, scaled)))).toEqual(['autoscaled']);
@@ -222,7 +222,7 @@ describe('rights that are missing', () => {
 
 	it('to create what is not there stop', () => {
 		const records: readonly Told[] = [{revision: 1, status: 'superseded', manifest: configMaps('web')}, {revision: 2, status: 'failed'}];
-		const absent = {live: new Map([['ConfigMap/shop/web', known(null)]])};
+		const absent = {live: new Map([['ConfigMap/shop/web', toKnown(null)]])};
 		expect(codes(planOf(records, {...absent, denied: [{verb: 'create', address: 'ConfigMap/shop/web'}]}))).toEqual(['may-not-write']);
 		expect(codes(planOf(records, {...absent, denied: [{verb: 'create', address: 'ConfigMap/shop/other'}]}))).toEqual([]);
 	});
@@ -232,7 +232,7 @@ describe('images of the target', () => {
 	it('are looked for in pods and ReplicaSets, and one that is nowhere is noted', () => {
 		const seen = (pods: readonly string[], replicaSets: readonly string[], whole = true): RollbackPlan => planOf(
 			told(undefined),
-			{...live(2), running: known({pods: new Set(pods), replicaSets: new Set(replicaSets), whole})},
+			{...live(2), running: toKnown({pods: new Set(pods), replicaSets: new Set(replicaSets), whole})},
 		);
 		const wanted = 'registry.example.test/web:1';
 		expect(seen([wanted], []).images).toEqual([{image: wanted, seen: 'running'}]);
@@ -249,13 +249,13 @@ describe('records that go', () => {
 	const history = historyOf(...[1, 2, 3, 4].map((revision): Told => ({revision, status: revision === 1 ? 'deployed' : 'failed'})));
 
 	it('are none unless there is a limit', () => {
-		expect(prunedRecords(history, 0)).toEqual([]);
-		expect(prunedRecords(history, 5)).toEqual([]);
+		expect(predictPrunedRecords(history, 0)).toEqual([]);
+		expect(predictPrunedRecords(history, 5)).toEqual([]);
 	});
 
 	it('are the oldest, whatever their status, and never the newest deployed one', () => {
-		expect(prunedRecords(history, 4).map(({revision}) => revision)).toEqual([2]);
-		expect(prunedRecords(history, 2).map(({revision}) => revision)).toEqual([2, 3, 4]);
+		expect(predictPrunedRecords(history, 4).map(({revision}) => revision)).toEqual([2]);
+		expect(predictPrunedRecords(history, 2).map(({revision}) => revision)).toEqual([2, 3, 4]);
 	});
 
 	it('are told, the target above all', () => {
@@ -268,10 +268,10 @@ describe('records that go', () => {
 describe('the policy', () => {
 	it('is what is built in, and what flags say in its place, each with its source', () => {
 		const policy = policyOf({timeout: 60, historyMax: 0});
-		expect(policy).toMatchObject({timeout: {value: 60, source: {kind: 'flag', name: '--timeout'}}, historyMax: {value: 0, source: {kind: 'flag', name: '--history-max'}}, wait: {value: builtIn.wait, source: {kind: 'built-in'}}});
-		expect(flagsOf(policy)).toEqual({timeout: 60, historyMax: 0});
-		expect(tellPolicy(policyOf({}), {method: 'csa', action: 'rollback'})).toBe('timeout 5m 0s, wait watcher, all records kept, client-side apply');
-		expect(tellPolicy(policyOf({timeout: 60, historyMax: 3, noHooks: false, forceConflicts: true}), {method: 'ssa', action: 'rollback'})).toBe('timeout 1m 0s (flag --timeout), wait watcher, 3 records kept (flag --history-max), hooks run (flag --no-hooks), fields of others are taken (flag --force-conflicts), server-side apply');
+		expect(policy).toMatchObject({timeout: {value: 60, source: {kind: 'flag', name: '--timeout'}}, historyMax: {value: 0, source: {kind: 'flag', name: '--history-max'}}, wait: {value: defaultPolicyValues.wait, source: {kind: 'built-in'}}});
+		expect(getPolicyFlags(policy)).toEqual({timeout: 60, historyMax: 0});
+		expect(formatPlanPolicy(policyOf({}), {method: 'csa', action: 'rollback'})).toBe('timeout 5m 0s, wait watcher, all records kept, client-side apply');
+		expect(formatPlanPolicy(policyOf({timeout: 60, historyMax: 3, noHooks: false, forceConflicts: true}), {method: 'ssa', action: 'rollback'})).toBe('timeout 1m 0s (flag --timeout), wait watcher, 3 records kept (flag --history-max), hooks run (flag --no-hooks), fields of others are taken (flag --force-conflicts), server-side apply');
 	});
 });
 

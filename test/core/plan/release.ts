@@ -1,17 +1,17 @@
 /** Small releases for tests of plans: what a person would write down of a history, made into real records and read back. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
-import {noSurroundings} from '../../../source/core/drift/fold.ts';
-import {judgeLock} from '../../../source/core/ledger/judge-lock.ts';
-import {readHistory} from '../../../source/core/ledger/read-history.ts';
+import {emptyDriftClusterContext} from '../../../source/core/drift/fold.ts';
+import {evaluateLock} from '../../../source/core/ledger/judge-lock.ts';
+import {buildHistory} from '../../../source/core/ledger/read-history.ts';
 import type {History} from '../../../source/core/ledger/types.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
 import type {StoredRecord} from '../../../source/core/object/stored-object.ts';
-import {revisionOf, type RollbackFacts} from '../../../source/core/plan/facts.ts';
+import {findStoredRevision, type RollbackFacts} from '../../../source/core/plan/facts.ts';
 import {isRollbackHook} from '../../../source/core/plan/hooks.ts';
-import {builtInProtection} from '../../../source/core/plan/protected.ts';
-import {noPolicies} from '../../../source/core/policy/types.ts';
-import {known, notAsked, type Known} from '../../../source/core/problem/known.ts';
+import {defaultProtection} from '../../../source/core/plan/protected.ts';
+import {emptyReleasePolicies} from '../../../source/core/policy/types.ts';
+import {toKnown, notRequested, type MaybeKnown} from '../../../source/core/problem/known.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {policyOf} from '../../build/policy.ts';
@@ -104,11 +104,11 @@ type LiveParts = Parts & {readonly metadata?: Parts};
 export const marks = {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'};
 
 /** A live object at its address, as `ConfigMap/shop/web` or `Deployment.apps/shop/web`: with these annotations, and what else is given. */
-export const liveAt = (address: string, annotations: Readonly<Record<string, string>> = marks, {metadata = {}, ...rest}: LiveParts = {}): readonly [string, Known<JsonValue>] => {
+export const liveAt = (address: string, annotations: Readonly<Record<string, string>> = marks, {metadata = {}, ...rest}: LiveParts = {}): readonly [string, MaybeKnown<JsonValue>] => {
 	const [kind = '', ...place] = address.split('/');
 	const [namespace, name] = place.length === 1 ? [null, place[0]!] : [place[0]!, place[1]!];
 	const [bare = '', ...group] = kind.split('.');
-	return [address, known({
+	return [address, toKnown({
 		apiVersion: group.length === 0 ? 'v1' : `${group.join('.')}/v1`,
 		kind: bare,
 		metadata: {
@@ -124,7 +124,7 @@ export const liveAt = (address: string, annotations: Readonly<Record<string, str
 };
 
 /** Nothing is there. */
-export const absentAt = (address: string): readonly [string, Known<JsonValue>] => [address, known(null)];
+export const absentAt = (address: string): readonly [string, MaybeKnown<JsonValue>] => [address, toKnown(null)];
 
 /** A hook as Helm stores it. */
 export const hookOf = (name: string, event: string, {weight = 0, apiVersion = 'batch/v1', lastRun = {}}: {readonly weight?: number; readonly apiVersion?: string; readonly lastRun?: Readonly<Record<string, string>>} = {}): unknown => ({
@@ -137,7 +137,7 @@ export const hookOf = (name: string, event: string, {weight = 0, apiVersion = 'b
 	last_run: {started_at: '', completed_at: '', phase: '', ...lastRun},
 });
 
-export const historyOf = (...told: readonly Told[]): History => readHistory({namespace: 'shop', name: 'web', revision: null, driver: 'secret'}, told.map(one => recordOf(one)).map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 1_000_000})})));
+export const historyOf = (...told: readonly Told[]): History => buildHistory({namespace: 'shop', name: 'web', revision: null, driver: 'secret'}, told.map(one => recordOf(one)).map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 1_000_000})})));
 
 /** What a cluster of today serves. */
 export const kinds = [
@@ -155,11 +155,11 @@ export type Changes = Partial<Omit<RollbackFacts, 'history' | 'to' | 'current' |
 export const factsOf = (history: History, to: number, changes: Changes = {}): RollbackFacts => {
 	const now = began + 3_600_000;
 	const clientDead = changes.clientDead ?? null;
-	const target = revisionOf(history, to)?.record.decoded?.release ?? null;
+	const target = findStoredRevision(history, to)?.record.decoded?.release ?? null;
 	return {
 		release: history.release,
 		history,
-		lock: judgeLock(history, {now, nowIsFloor: false, staleAfter: 900, clientDead}),
+		lock: evaluateLock(history, {now, nowIsFloor: false, staleAfter: 900, clientDead}),
 		clientDead,
 		now,
 		staleAfter: 900,
@@ -170,21 +170,21 @@ export const factsOf = (history: History, to: number, changes: Changes = {}): Ro
 		helmProblem: null,
 		cluster: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'},
 		helmFlags: [],
-		served: known({kinds, unanswered: []}),
-		current: splitManifest(revisionOf(history, history.believed.last)?.record.decoded?.release?.manifest ?? ''),
+		served: toKnown({kinds, unavailableGroups: []}),
+		current: splitManifest(findStoredRevision(history, history.believed.last)?.record.decoded?.release?.manifest ?? ''),
 		target: splitManifest(target?.manifest ?? ''),
 		hooks: (target?.hooks ?? []).filter(hook => isRollbackHook(hook)).flatMap(({manifest}) => splitManifest(manifest)),
 		live: new Map(),
-		tried: new Map(),
+		dryRunResult: new Map(),
 		hookObjects: new Map(),
 		denied: [],
-		surroundings: noSurroundings,
-		running: notAsked,
+		clusterContext: emptyDriftClusterContext,
+		running: notRequested,
 		policy: policyOf({}),
-		policies: noPolicies,
-		protection: builtInProtection,
+		policies: emptyReleasePolicies,
+		protection: defaultProtection,
 		acknowledge: [],
-		world: 'cluster',
+		backend: 'cluster',
 		readOnly: false,
 		...changes,
 	};

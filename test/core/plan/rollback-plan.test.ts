@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {matchesDigest} from '../../../source/core/plan/digest.ts';
-import {isProtected} from '../../../source/core/plan/protected.ts';
-import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
+import {looksLikeProduction} from '../../../source/core/plan/protected.ts';
+import {buildRollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
 import type {Plan} from '../../../source/core/plan/types.ts';
 import {absentAt, configMaps, factsOf, historyOf, hookOf, liveAt, marks, objectOf, type Changes, type Told} from './release.ts';
 
@@ -13,7 +13,7 @@ const told: readonly Told[] = [
 
 const planOf = (to: number, changes?: Changes, records: readonly Told[] = told): Plan => {
 	const history = historyOf(...records);
-	return rollbackPlan(factsOf(history, to, changes));
+	return buildRollbackPlan(factsOf(history, to, changes));
 };
 
 describe('the objects of a plan', () => {
@@ -118,7 +118,7 @@ describe('a digest', () => {
 		const history = historyOf(...told);
 		const digestWith = (change: {readonly uid?: string; readonly resourceVersion?: string}): string => {
 			const revisions = history.revisions.map((revision, index) => index === 1 ? {...revision, record: {...revision.record, object: {...revision.record.object, ...change}}} : revision);
-			return rollbackPlan(factsOf({...history, revisions}, 2)).digest;
+			return buildRollbackPlan(factsOf({...history, revisions}, 2)).digest;
 		};
 
 		expect(new Set([digestWith({}), digestWith({uid: 'x'}), digestWith({resourceVersion: '9'})]).size).toBe(3);
@@ -137,8 +137,8 @@ describe('a digest', () => {
 
 describe('protection', () => {
 	it('goes by words that begin or end with prod, prd or live', () => {
-		expect(['prod', 'prod-eu', 'eu_production', 'eu.prd.1', 'preprod', 'live2', 'eksProdEu', 'arn:aws:eks:eu-west-1:1:cluster/prod', 'go-live', 'PROD'].filter(name => !isProtected(name))).toEqual([]);
-		expect(['kind', 'staging', 'delivery', 'default', '', 'deliver-e2e', 'reproduce'].filter(name => isProtected(name))).toEqual([]);
+		expect(['prod', 'prod-eu', 'eu_production', 'eu.prd.1', 'preprod', 'live2', 'eksProdEu', 'arn:aws:eks:eu-west-1:1:cluster/prod', 'go-live', 'PROD'].filter(name => !looksLikeProduction(name))).toEqual([]);
+		expect(['kind', 'staging', 'delivery', 'default', '', 'deliver-e2e', 'reproduce'].filter(name => looksLikeProduction(name))).toEqual([]);
 	});
 
 	it('holds for the context and for the namespace', () => {
@@ -159,7 +159,7 @@ describe('a plan', () => {
 	it('says why this session may not run it, apart from its verdict', () => {
 		expect(planOf(2)).toMatchObject({verdict: 'go', unavailable: null});
 		expect(planOf(2, {readOnly: true})).toMatchObject({verdict: 'go', unavailable: {code: 'read-only'}});
-		expect(planOf(2, {world: 'folder'})).toMatchObject({unavailable: {code: 'folder'}});
+		expect(planOf(2, {backend: 'folder'})).toMatchObject({unavailable: {code: 'folder'}});
 	});
 
 	it('says how its revision was chosen', () => {

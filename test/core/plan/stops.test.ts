@@ -1,10 +1,10 @@
 /** One test a stop: what raises it, what does not, and whether it may be acknowledged. */
 import {describe, expect, it} from 'vitest';
-import {ownersToName} from '../../../source/core/plan/owners-to-name.ts';
-import {rollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
-import {acknowledgeable, stopCodes} from '../../../source/core/plan/stops/stop.ts';
+import {listOwnersToConfirm} from '../../../source/core/plan/owners-to-name.ts';
+import {buildRollbackPlan} from '../../../source/core/plan/rollback-plan.ts';
+import {acknowledgeableBlockerCodes, blockerCodes} from '../../../source/core/plan/stops/stop.ts';
 import type {Plan} from '../../../source/core/plan/types.ts';
-import {known, notAsked} from '../../../source/core/problem/known.ts';
+import {toKnown, notRequested} from '../../../source/core/problem/known.ts';
 import {absentAt, configMaps, factsOf, historyOf, hookOf, liveAt, objectOf, type Changes, type Told} from './release.ts';
 
 const stuck: readonly Told[] = [
@@ -15,7 +15,7 @@ const stuck: readonly Told[] = [
 
 const planOf = (told: readonly Told[], to: number, changes?: Changes): Plan => {
 	const history = historyOf(...told);
-	return rollbackPlan(factsOf(history, to, changes));
+	return buildRollbackPlan(factsOf(history, to, changes));
 };
 
 const codesOf = (plan: Plan): string[] => plan.reasons.map(({code}) => code);
@@ -161,13 +161,13 @@ describe('an owner', () => {
 			{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'flux', message: expect.stringContaining('flux suspend helmrelease') as string},
 			{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'terraform'},
 		]});
-		expect(ownersToName(plan)).toEqual([]);
+		expect(listOwnersToConfirm(plan)).toEqual([]);
 	});
 
 	it('goes on when it was paused and acknowledged: its name is typed then, and the last thing said is how to let it go on', () => {
 		const plan = planOf(stuck, 2, {owners, acknowledge: ['owned-elsewhere']});
 		expect(plan.verdict).toBe('go');
-		expect(ownersToName(plan)).toEqual(['flux', 'terraform']);
+		expect(listOwnersToConfirm(plan)).toEqual(['flux', 'terraform']);
 		expect(plan.notes.filter(note => note.startsWith('When it is done: '))).toEqual([expect.stringContaining('flux resume helmrelease'), expect.stringContaining('next apply')]);
 	});
 });
@@ -196,12 +196,12 @@ describe('kinds', () => {
 	});
 
 	it('of a group that did not answer stop with other words', () => {
-		expect(stops(dropping(widget), 1, {served: known({kinds: [], unanswered: ['example.com/v1', 'v1']})})).toEqual(['kind-unanswered', 'kind-unanswered']);
+		expect(stops(dropping(widget), 1, {served: toKnown({kinds: [], unavailableGroups: ['example.com/v1', 'v1']})})).toEqual(['kind-unanswered', 'kind-unanswered']);
 	});
 
 	it('that nobody could ask for stop, except for files', () => {
 		expect(stops(stuck, 2, {served: {known: false, why: 'failed'}})).toEqual(['discovery-failed']);
-		expect(planOf(stuck, 2, {served: notAsked, world: 'folder'}).notes.join('\n')).toContain('Not checked');
+		expect(planOf(stuck, 2, {served: notRequested, backend: 'folder'}).notes.join('\n')).toContain('Not checked');
 	});
 });
 
@@ -301,7 +301,7 @@ describe('Helm', () => {
 	});
 
 	it('is not looked for in files', () => {
-		expect(stops(stuck, 2, {helm: null, world: 'folder', served: notAsked})).toEqual([]);
+		expect(stops(stuck, 2, {helm: null, backend: 'folder', served: notRequested})).toEqual([]);
 	});
 });
 
@@ -314,7 +314,7 @@ describe('acknowledging', () => {
 	});
 
 	it('is offered for known codes alone', () => {
-		expect([...acknowledgeable].every(code => stopCodes.includes(code))).toBe(true);
+		expect([...acknowledgeableBlockerCodes].every(code => blockerCodes.includes(code))).toBe(true);
 	});
 });
 
@@ -322,6 +322,6 @@ describe('a body that was not read', () => {
 	it('stops where it matters', () => {
 		const history = historyOf(...stuck);
 		const unread = {...history, revisions: history.revisions.map(revision => ({...revision, record: {...revision.record, decoded: null}}))};
-		expect(codesOf(rollbackPlan(factsOf(unread, 2)))).toEqual(expect.arrayContaining(['record-unread']));
+		expect(codesOf(buildRollbackPlan(factsOf(unread, 2)))).toEqual(expect.arrayContaining(['record-unread']));
 	});
 });

@@ -1,12 +1,12 @@
 /** Which of several places settles a setting, and what the plan says of where it is from. */
 import {describe, expect, it} from 'vitest';
-import {circles} from '../../../source/core/config/circles.ts';
+import {findGraphCycles} from '../../../source/core/config/circles.ts';
 import {parseConfig} from '../../../source/core/config/parse.ts';
-import {tellPolicy} from '../../../source/core/plan/tell-policy.ts';
-import {inOrder} from '../../../source/core/policy/inherit.ts';
-import {policyFor, settlesAny, type PolicyRelease} from '../../../source/core/policy/policy-for.ts';
-import {policyValues, settingsOf, type Policy, type PolicyFlags, type PolicyOperation} from '../../../source/core/policy/policy.ts';
-import {tellSource} from '../../../source/core/policy/tell-source.ts';
+import {formatPlanPolicy} from '../../../source/core/plan/tell-policy.ts';
+import {resolveInheritanceOrder} from '../../../source/core/policy/inherit.ts';
+import {resolvePolicy, hasConfiguredSettings, type PolicyRelease} from '../../../source/core/policy/policy-for.ts';
+import {getPolicyValues, settingsByOperation, type Policy, type PolicyFlags, type PolicyOperation} from '../../../source/core/policy/policy.ts';
+import {formatPolicySource} from '../../../source/core/policy/tell-source.ts';
 import type {ReleasePolicies} from '../../../source/core/policy/types.ts';
 
 const policiesOf = (text: string): ReleasePolicies => {
@@ -24,11 +24,11 @@ const web: PolicyRelease = {
 
 type Asked = {readonly operation?: PolicyOperation; readonly release?: Partial<PolicyRelease>; readonly flags?: PolicyFlags};
 
-const policyIn = (text: string, {operation = 'rollback', release = {}, flags = {}}: Asked = {}): Policy => policyFor(operation, {...web, ...release}, policiesOf(text), flags);
+const policyIn = (text: string, {operation = 'rollback', release = {}, flags = {}}: Asked = {}): Policy => resolvePolicy(operation, {...web, ...release}, policiesOf(text), flags);
 
 const timeoutIn = (text: string, asked?: Asked): string => {
 	const {timeout: {value, source}} = policyIn(text, asked);
-	return `${value} ${tellSource(source)}`;
+	return `${value} ${formatPolicySource(source)}`;
 };
 
 const ladder = `release:
@@ -79,32 +79,32 @@ describe('what counts', () => {
 
 	it('tells what is left out from what is zero or switched off', () => {
 		const text = 'release: {history: {max: 20}, chart_hooks: false, wait: {strategy: legacy, jobs: true}}\nreleases: [{match: {name: web}, history: {max: 0}, chart_hooks: true, timeout: 0, wait: {jobs: false}}]';
-		expect(policyValues(policyIn(text))).toMatchObject({historyMax: 0, noHooks: false, timeout: 0, waitForJobs: false, wait: 'legacy'});
-		expect(policyValues(policyIn(text, {release: {name: 'api'}}))).toMatchObject({historyMax: 20, noHooks: true, timeout: 300, waitForJobs: true});
-		expect(tellSource(policyIn(text).historyMax.source)).toBe('entry 1, config.yaml:2');
+		expect(getPolicyValues(policyIn(text))).toMatchObject({historyMax: 0, noHooks: false, timeout: 0, waitForJobs: false, wait: 'legacy'});
+		expect(getPolicyValues(policyIn(text, {release: {name: 'api'}}))).toMatchObject({historyMax: 20, noHooks: true, timeout: 300, waitForJobs: true});
+		expect(formatPolicySource(policyIn(text).historyMax.source)).toBe('entry 1, config.yaml:2');
 	});
 
 	it('is a flag only where it was given, be it as false', () => {
 		const text = 'release: {chart_hooks: false, rollback: {cleanup_on_failure: true}}';
-		expect(policyValues(policyIn(text, {flags: {noHooks: false}}))).toMatchObject({noHooks: false, cleanupOnFail: true});
-		expect(policyValues(policyIn(text))).toMatchObject({noHooks: true});
+		expect(getPolicyValues(policyIn(text, {flags: {noHooks: false}}))).toMatchObject({noHooks: false, cleanupOnFail: true});
+		expect(getPolicyValues(policyIn(text))).toMatchObject({noHooks: true});
 	});
 
 	it('is nothing of the file for a release that another tool manages, and flags still count', () => {
 		expect(timeoutIn(ladder, {release: {isOwned: true}})).toBe('300 built-in');
 		expect(timeoutIn(ladder, {release: {isOwned: true}, flags: {timeout: 6}})).toBe('6 flag --timeout');
-		expect(settlesAny('rollback', web, policiesOf(ladder))).toBe(true);
-		expect(settlesAny('uninstall', web, policiesOf('release: {history: {max: 3}}'))).toBe(false);
+		expect(hasConfiguredSettings('rollback', web, policiesOf(ladder))).toBe(true);
+		expect(hasConfiguredSettings('uninstall', web, policiesOf('release: {history: {max: 3}}'))).toBe(false);
 	});
 
 	it('is as built in for settings that an operation does not have', () => {
 		const text = 'release: {history: {max: 3}, wait: {strategy: watcher, jobs: true}, upgrade: {on_failure: rollback}}';
 		const uninstall = policyIn(text, {operation: 'uninstall', flags: {historyMax: 4}});
-		expect(policyValues(uninstall)).toMatchObject({historyMax: 0, waitForJobs: false, wait: 'watcher', onFailure: 'keep'});
-		expect(policyValues(policyIn('', {operation: 'uninstall'})).wait).toBe('hookOnly');
-		expect(policyValues(policyIn(text, {operation: 'upgrade'}))).toMatchObject({onFailure: 'rollback', historyMax: 3});
-		expect(policyValues(policyIn(text)).onFailure).toBe('keep');
-		expect(tellPolicy(uninstall, {method: null, action: 'uninstall'})).toBe('timeout 5m 0s, wait watcher (config.yaml:1 release.wait.strategy)');
+		expect(getPolicyValues(uninstall)).toMatchObject({historyMax: 0, waitForJobs: false, wait: 'watcher', onFailure: 'keep'});
+		expect(getPolicyValues(policyIn('', {operation: 'uninstall'})).wait).toBe('hookOnly');
+		expect(getPolicyValues(policyIn(text, {operation: 'upgrade'}))).toMatchObject({onFailure: 'rollback', historyMax: 3});
+		expect(getPolicyValues(policyIn(text)).onFailure).toBe('keep');
+		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toBe('timeout 5m 0s, wait watcher (config.yaml:1 release.wait.strategy)');
 	});
 
 	it('reaches every setting of every operation from a file', () => {
@@ -112,7 +112,7 @@ describe('what counts', () => {
 		const text = `release: {rollback: {${all}, cleanup_on_failure: true}, upgrade: {${all}, on_failure: rollback, cleanup_on_failure: true}, uninstall: {timeout: 1s, chart_hooks: false, wait: {strategy: legacy}}}`;
 		for (const operation of ['rollback', 'uninstall', 'upgrade'] as const) {
 			const policy = policyIn(text, {operation});
-			expect(settingsOf[operation].filter(name => policy[name].source.kind !== 'config')).toEqual(operation === 'rollback' ? ['forceConflicts'] : []);
+			expect(settingsByOperation[operation].filter(name => policy[name].source.kind !== 'config')).toEqual(operation === 'rollback' ? ['forceConflicts'] : []);
 		}
 	});
 });
@@ -131,7 +131,7 @@ describe('inheritance', () => {
 		[{a: ['gone']}, ['a', 'nowhere'], ['a']],
 		[{a: ['b'], b: ['a']}, ['a'], ['b', 'a']],
 	] as ReadonlyArray<readonly [Record<string, string[]>, string[], string[]]>)('%j from %j is %j', (graph, chosen, order) => {
-		expect(inOrder(chosen, named(graph))).toEqual(order);
+		expect(resolveInheritanceOrder(chosen, named(graph))).toEqual(order);
 	});
 
 	it.each([
@@ -141,13 +141,13 @@ describe('inheritance', () => {
 		[{a: ['b'], b: ['a'], c: ['d'], d: ['c']}, [['a', 'b', 'a'], ['c', 'd', 'c']]],
 		[{a: ['gone', 'b'], b: ['a', 'b']}, [['a', 'b', 'a']]],
 	] as ReadonlyArray<readonly [Record<string, string[]>, string[][]]>)('%j has the circles %j', (graph, expected) => {
-		expect(circles(new Map(Object.entries(graph)))).toEqual(expected);
+		expect(findGraphCycles(new Map(Object.entries(graph)))).toEqual(expected);
 	});
 
 	it('of thousands, each of the one before, is read in moments', () => {
 		const many = Object.fromEntries(Array.from({length: 5000}, (_, index) => [`p${index}`, index === 0 ? [] : [`p${index - 1}`]]));
-		expect(inOrder(['p4999'], named(many))).toHaveLength(5000);
-		expect(circles(new Map(Object.entries(many)))).toEqual([]);
-		expect(circles(new Map(Object.entries({...many, p0: ['p4999']})))[0]).toHaveLength(5001);
+		expect(resolveInheritanceOrder(['p4999'], named(many))).toHaveLength(5000);
+		expect(findGraphCycles(new Map(Object.entries(many)))).toEqual([]);
+		expect(findGraphCycles(new Map(Object.entries({...many, p0: ['p4999']})))[0]).toHaveLength(5001);
 	});
 });

@@ -1,44 +1,44 @@
 /** What is said of a policy: in the plan's notes, when a timeout ran out, and to who runs an upgrade. */
 import {describe, expect, it} from 'vitest';
-import {upgradeShape} from '../../../source/core/command/upgrade-flags.ts';
+import {buildUpgradePolicyFlags} from '../../../source/core/command/upgrade-flags.ts';
 import {parseConfig} from '../../../source/core/config/parse.ts';
-import type {Owner} from '../../../source/core/ownership/types.ts';
-import {policyNotes} from '../../../source/core/policy/notes.ts';
-import {policiesFor, policyFor, type PolicyRelease} from '../../../source/core/policy/policy-for.ts';
+import type {ExternalOwner} from '../../../source/core/ownership/types.ts';
+import {buildPolicyNotes} from '../../../source/core/policy/notes.ts';
+import {resolveAllPolicies, resolvePolicy, type PolicyRelease} from '../../../source/core/policy/policy-for.ts';
 import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
-import {timeoutCause} from '../../../source/core/policy/timeout-cause.ts';
-import {noPolicies, type ReleasePolicies} from '../../../source/core/policy/types.ts';
-import {known, notAsked} from '../../../source/core/problem/known.ts';
-import {upgradeOption} from '../../../source/core/runbook/options.ts';
+import {describeExpiredTimeout} from '../../../source/core/policy/timeout-cause.ts';
+import {emptyReleasePolicies, type ReleasePolicies} from '../../../source/core/policy/types.ts';
+import {toKnown, notRequested} from '../../../source/core/problem/known.ts';
+import {buildUpgradeOption} from '../../../source/core/runbook/options.ts';
 import type {Finding} from '../../../source/core/runbook/types.ts';
-import {shapeUpgrades} from '../../../source/core/runbook/upgrade-policy.ts';
-import {goDuration} from '../../../source/core/text/go-duration.ts';
+import {applyUpgradePolicy} from '../../../source/core/runbook/upgrade-policy.ts';
+import {formatGoDuration} from '../../../source/core/text/go-duration.ts';
 import {helm3, helm4} from '../../build/facts.ts';
 
 const policiesOf = (text: string): ReleasePolicies => {
 	const parsed = parseConfig(text, {file: '/etc/team/config.yaml', rows: []});
-	return parsed.ok ? parsed.value.policies : noPolicies;
+	return parsed.ok ? parsed.value.policies : emptyReleasePolicies;
 };
 
 const web: PolicyRelease = {
 	context: 'prod-eu', namespace: 'shop', name: 'web', isOwned: false,
 };
 
-type Told = {readonly helm?: typeof helm3 | null; readonly flags?: PolicyFlags; readonly owners?: readonly Owner[]};
+type Told = {readonly helm?: typeof helm3 | null; readonly flags?: PolicyFlags; readonly owners?: readonly ExternalOwner[]};
 
 const notesOf = (text: string, {helm = helm4, flags = {}, owners = []}: Told = {}): readonly string[] => {
 	const policies = policiesOf(text);
-	return policyNotes('rollback', {
+	return buildPolicyNotes('rollback', {
 		release: {name: 'web'},
 		cluster: {context: 'prod-eu', namespace: 'shop'},
 		helm,
 		owners,
 		policies,
-		policy: policyFor('rollback', {...web, isOwned: owners.length > 0}, policies, flags),
+		policy: resolvePolicy('rollback', {...web, isOwned: owners.length > 0}, policies, flags),
 	});
 };
 
-const flux: Owner = {tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'Deployment.apps/shop/web'};
+const flux: ExternalOwner = {tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'Deployment.apps/shop/web'};
 
 describe('a note', () => {
 	it('is none where all is as it reads', () => {
@@ -71,7 +71,7 @@ describe('a note', () => {
 });
 
 describe('the setting behind a timeout', () => {
-	const causeIn = (text: string, printed: string, flags: PolicyFlags = {}): string | null => timeoutCause(policyFor('rollback', web, policiesOf(text), flags), printed);
+	const causeIn = (text: string, printed: string, flags: PolicyFlags = {}): string | null => describeExpiredTimeout(resolvePolicy('rollback', web, policiesOf(text), flags), printed);
 
 	it.each([
 		'Error: timed out waiting for the condition',
@@ -95,7 +95,7 @@ describe('the setting behind a timeout', () => {
 });
 
 describe('an upgrade that a person runs', () => {
-	const shapeIn = (text: string, helm: typeof helm3 | null = helm4) => upgradeShape(policyFor('upgrade', web, policiesOf(text), {}), helm);
+	const shapeIn = (text: string, helm: typeof helm3 | null = helm4) => buildUpgradePolicyFlags(resolvePolicy('upgrade', web, policiesOf(text), {}), helm);
 
 	it('is left alone where the file says nothing of one', () => {
 		expect(shapeIn('')).toBeNull();
@@ -128,9 +128,9 @@ describe('an upgrade that a person runs', () => {
 	});
 
 	const finding = (needs: string): Finding => ({
-		row: 'drift', severity: 'warning', confidence: 'certain', title: '', meaning: '', evidence: [], options: [{...upgradeOption('It runs.'), needs}], recommended: 'upgrade', avoid: [],
+		row: 'drift', severity: 'warning', confidence: 'certain', title: '', meaning: '', evidence: [], options: [{...buildUpgradeOption('It runs.'), needs}], recommended: 'upgrade', avoid: [],
 	});
-	const needsIn = (text: string, needs: string): string | null => shapeUpgrades(finding(needs), {policies: policiesFor(web, policiesOf(text)), helm: known(helm4)}).options[0]!.needs;
+	const needsIn = (text: string, needs: string): string | null => applyUpgradePolicy(finding(needs), {policies: resolveAllPolicies(web, policiesOf(text)), helm: toKnown(helm4)}).options[0]!.needs;
 
 	it('is offered with the flags that the policy adds, and where they are from', () => {
 		expect(needsIn('release:\n  timeout: 10m\n  upgrade: {on_failure: rollback}', 'the chart')).toBe('the chart; your policy adds --timeout=10m0s --rollback-on-failure (config.yaml:2 release.timeout; config.yaml:3 release.upgrade.on_failure)');
@@ -139,7 +139,7 @@ describe('an upgrade that a person runs', () => {
 	});
 
 	it('is offered for both majors where no Helm was found', () => {
-		const shaped = shapeUpgrades(finding('the chart'), {policies: policiesFor(web, policiesOf('release: {upgrade: {on_failure: rollback}}')), helm: notAsked});
+		const shaped = applyUpgradePolicy(finding('the chart'), {policies: resolveAllPolicies(web, policiesOf('release: {upgrade: {on_failure: rollback}}')), helm: notRequested});
 		expect(shaped.options[0]!.needs).toContain('--atomic');
 	});
 });
@@ -154,6 +154,6 @@ describe('a duration for Helm', () => {
 		[59.9999, '1m0s'],
 		[9_223_372_036, '153722867m16s'],
 	])('of %d s is %s', (seconds, text) => {
-		expect(goDuration(seconds)).toBe(text);
+		expect(formatGoDuration(seconds)).toBe(text);
 	});
 });

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {parse, stringify} from 'yaml';
-import {readYaml} from '../../../source/core/manifest/read-yaml.ts';
+import {parseHelmYaml} from '../../../source/core/manifest/read-yaml.ts';
 import {printYaml} from '../../../source/core/print/yaml.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const readers: ReadonlyArray<readonly [string, (text: string) => unknown]> = [
 	['Helm\'s', text => {
-		const read = readYaml(text);
+		const read = parseHelmYaml(text);
 		return read.ok ? read.value : read;
 	}],
 	['one of YAML 1.1', text => parse(text, {version: '1.1', merge: true, uniqueKeys: true}) as unknown],

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {isSameQuantity, quantityOf, toThousandths} from '../../../source/core/quantity/quantity.ts';
+import {isSameQuantity, parseQuantity, roundUpToMilli} from '../../../source/core/quantity/quantity.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 const billion = 1_000_000_000n;
 
-describe('quantityOf', () => {
+describe('parseQuantity', () => {
 	it.each<[JsonValue, bigint]>([
 		['1', billion],
 		[1, billion],
@@ -37,7 +37,7 @@ describe('quantityOf', () => {
 		[0, 0n],
 		['9007199254740993', 9_007_199_254_740_993n * billion],
 	])('reads %j', (value, nano) => {
-		expect(quantityOf(value)).toBe(nano);
+		expect(parseQuantity(value)).toBe(nano);
 	});
 
 	it.each<[JsonValue]>([
@@ -63,18 +63,18 @@ describe('quantityOf', () => {
 		['Infinity'],
 		[NaN],
 	])('takes %j for none', value => {
-		expect(quantityOf(value)).toBeNull();
+		expect(parseQuantity(value)).toBeNull();
 	});
 
 	it('is exact for every number of thousandths', () => {
 		fc.assert(fc.property(fc.bigInt({min: -(10n ** 18n), max: 10n ** 18n}), thousandths => {
-			expect(quantityOf(`${thousandths}m`)).toBe(thousandths * 1_000_000n);
+			expect(parseQuantity(`${thousandths}m`)).toBe(thousandths * 1_000_000n);
 		}));
 	});
 
 	it('answers any text', () => {
 		fc.assert(fc.property(fc.string(), text => {
-			expect(['bigint', 'object']).toContain(typeof quantityOf(text));
+			expect(['bigint', 'object']).toContain(typeof parseQuantity(text));
 		}));
 	});
 });
@@ -107,11 +107,11 @@ describe('isSameQuantity', () => {
 	});
 });
 
-describe('toThousandths', () => {
+describe('roundUpToMilli', () => {
 	it('rounds away from zero, as the API server does', () => {
-		expect(toThousandths(quantityOf('100.5m')!)).toBe(quantityOf('101m'));
-		expect(toThousandths(quantityOf('1n')!)).toBe(quantityOf('1m'));
-		expect(toThousandths(quantityOf('-1n')!)).toBe(quantityOf('-1m'));
-		expect(toThousandths(quantityOf('2')!)).toBe(quantityOf('2'));
+		expect(roundUpToMilli(parseQuantity('100.5m')!)).toBe(parseQuantity('101m'));
+		expect(roundUpToMilli(parseQuantity('1n')!)).toBe(parseQuantity('1m'));
+		expect(roundUpToMilli(parseQuantity('-1n')!)).toBe(parseQuantity('-1m'));
+		expect(roundUpToMilli(parseQuantity('2')!)).toBe(parseQuantity('2'));
 	});
 });

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {computedValues} from '../../../source/core/record/computed-values.ts';
+import {computeReleaseValues} from '../../../source/core/record/computed-values.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
 type Table = Readonly<Record<string, JsonValue>>;
 
-const print = (chartValues: Table, config: Table, major: 3 | 4): string => JSON.stringify(computedValues({chartValues, config}, major));
+const print = (chartValues: Table, config: Table, major: 3 | 4): string => JSON.stringify(computeReleaseValues({chartValues, config}, major));
 
 // Both outputs are those of `helm get values --all -o json` of 3.22.0 and 4.3.1, of one release with this chart and these values
 it('is what both Helms print', () => {
@@ -35,7 +35,7 @@ it('is what both Helms print', () => {
 	expect(print(chartValues, config, 4)).toBe('{"big":12345678901234567000,"extra":null,"list":[1,null,{"a":null}],"scalar":{"now":"table"},"sub":{"enabled":true,"j":2},"t":{"no":null,"own":null,"y":{"new":1}},"table":7}');
 });
 
-describe('computedValues', () => {
+describe('computeReleaseValues', () => {
 	it.each<[string, Table, Table, string]>([
 		['defaults alone', {b: 1, a: {c: 2}}, {}, '{"a":{"c":2},"b":1}'],
 		['the user\'s alone', {}, {a: 1}, '{"a":1}'],
@@ -62,7 +62,7 @@ describe('computedValues', () => {
 		const table = fc.dictionary(fc.constantFrom('a', 'b', '__proto__', 'constructor'), fc.jsonValue({maxDepth: 3}));
 		fc.assert(fc.property(table, table, fc.constantFrom(3 as const, 4 as const), (chartValues, config, major) => {
 			const before = JSON.stringify([chartValues, config]);
-			const result = computedValues({chartValues: chartValues as Table, config: config as Table}, major);
+			const result = computeReleaseValues({chartValues: chartValues as Table, config: config as Table}, major);
 			expect(JSON.stringify([chartValues, config])).toBe(before);
 			expect(Object.getPrototypeOf(result)).toBe(Object.prototype);
 			expect(Object.keys(result).every(key => Object.hasOwn(chartValues, key) || Object.hasOwn(config, key))).toBe(true);

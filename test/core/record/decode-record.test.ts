@@ -3,7 +3,7 @@ import {deflateSync, gzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import type {StoredRecord} from '../../../source/core/object/stored-object.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
-import type {DecodedRecord, FaultCode, Layer} from '../../../source/core/record/types.ts';
+import type {DecodedRecord, DecodeErrorCode, EncodingLayer} from '../../../source/core/record/types.ts';
 import {inBase64, limits, payloadOf, releaseJson, releaseWith, storedObject, storedSecret} from './make.ts';
 
 const decode = (record: StoredRecord, maxBytes = limits.maxBytes): DecodedRecord => decodeRecord(record, {maxBytes});
@@ -81,7 +81,7 @@ const withByte = (offset: number, change: number): string => {
 	return copy.toString('base64');
 };
 
-type Broken = readonly [what: string, record: StoredRecord, code: FaultCode, layer: Layer, offset: number | null];
+type Broken = readonly [what: string, record: StoredRecord, code: DecodeErrorCode, layer: EncodingLayer, offset: number | null];
 
 const secretOf = (outer: string): StoredRecord => ({...storedSecret(''), payload: outer});
 

@@ -3,7 +3,7 @@ import {gunzipSync} from 'node:zlib';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
-import {encodeRelease, payloadLimit} from '../../../source/core/record/encode.ts';
+import {encodeRelease, maxPayloadBytes} from '../../../source/core/record/encode.ts';
 import {limits, releaseJson, releaseValue, storedSecret} from './make.ts';
 
 const encode = (json: string): string => {
@@ -33,7 +33,7 @@ describe('encodeRelease', () => {
 		}).join('');
 		const encoded = encodeRelease(JSON.stringify({manifest: noise}));
 		expect(encoded.ok).toBe(false);
-		expect(encoded.ok ? 0 : encoded.bytes).toBeGreaterThan(payloadLimit);
+		expect(encoded.ok ? 0 : encoded.bytes).toBeGreaterThan(maxPayloadBytes);
 		expect(encodeRelease(JSON.stringify({manifest: noise.slice(0, 900_000)})).ok).toBe(true);
 	});
 });

@@ -5,7 +5,7 @@ import path from 'node:path';
 import {gunzipSync, gzipSync} from 'node:zlib';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {readObjects} from '../../../source/core/object/read-objects.ts';
+import {parseObjectDump} from '../../../source/core/object/read-objects.ts';
 import type {StoredRecord} from '../../../source/core/object/stored-object.ts';
 import {decodeRecord} from '../../../source/core/record/decode-record.ts';
 import {encodeRelease} from '../../../source/core/record/encode.ts';
@@ -13,7 +13,7 @@ import {limits} from './make.ts';
 
 const folder = path.join(import.meta.dirname, '../../../fixtures/records');
 
-const records = readdirSync(folder).flatMap(file => readObjects(readFileSync(path.join(folder, file), 'utf8'), file).records).filter(record => decodeRecord(record, limits).ok);
+const records = readdirSync(folder).flatMap(file => parseObjectDump(readFileSync(path.join(folder, file), 'utf8'), file).records).filter(record => decodeRecord(record, limits).ok);
 
 type Damage = (bytes: Buffer) => Buffer;
 

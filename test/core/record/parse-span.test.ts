@@ -1,10 +1,10 @@
 import {Buffer} from 'node:buffer';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {parseSpan} from '../../../source/core/record/json-value.ts';
+import {parseJsonSpan} from '../../../source/core/record/json-value.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 
-const parse = (bytes: Buffer): JsonValue => parseSpan(bytes, {start: 0, end: bytes.length});
+const parse = (bytes: Buffer): JsonValue => parseJsonSpan(bytes, {start: 0, end: bytes.length});
 
 const expectSame = (text: string): void => {
 	const bytes = Buffer.from(text);
@@ -48,6 +48,6 @@ describe('parsing by pieces gives what parsing at once gives, for', () => {
 
 	it('a value within a longer text', () => {
 		const bytes = Buffer.from('[1,{"a":2},3]');
-		expect(parseSpan(bytes, {start: 3, end: 10})).toEqual({a: 2});
+		expect(parseJsonSpan(bytes, {start: 3, end: 10})).toEqual({a: 2});
 	});
 });

@@ -1,10 +1,10 @@
 import {Buffer} from 'node:buffer';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {readRelease} from '../../../source/core/record/read-release.ts';
+import {scanReleaseJson} from '../../../source/core/record/read-release.ts';
 import {releaseJson, releaseValue, releaseWith} from './make.ts';
 
-const read = (json: string | Uint8Array): ReturnType<typeof readRelease> => readRelease(Buffer.from(json as string));
+const read = (json: string | Uint8Array): ReturnType<typeof scanReleaseJson> => scanReleaseJson(Buffer.from(json as string));
 
 const syntax = (json: string): string => {
 	const fault = read(json).syntax;

@@ -1,10 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
+import {parseReleaseJson} from '../../../source/core/record/release-from-json.ts';
 import {releaseJson, releaseValue, releaseWith} from './make.ts';
 
-describe('releaseFromJson', () => {
+describe('parseReleaseJson', () => {
 	it('reads every part', () => {
-		expect(releaseFromJson(releaseJson)).toEqual({
+		expect(parseReleaseJson(releaseJson)).toEqual({
 			name: 'web',
 			namespace: 'shop',
 			version: 3,
@@ -38,12 +38,12 @@ describe('releaseFromJson', () => {
 
 	it('reads what Helm 4 adds', () => {
 		const {info} = releaseValue;
-		expect(releaseFromJson(releaseWith({apply_method: 'ssa', info: {...info, rollback_revision: 2}, sequenced: true}))).toMatchObject({applyMethod: 'ssa', rollbackRevision: 2, sequenced: true});
-		expect(releaseFromJson(releaseWith({sequencing_info: {enabled: true}}))).toMatchObject({sequenced: true});
+		expect(parseReleaseJson(releaseWith({apply_method: 'ssa', info: {...info, rollback_revision: 2}, sequenced: true}))).toMatchObject({applyMethod: 'ssa', rollbackRevision: 2, sequenced: true});
+		expect(parseReleaseJson(releaseWith({sequencing_info: {enabled: true}}))).toMatchObject({sequenced: true});
 	});
 
 	it('gives nulls and nothing for what is missing', () => {
-		expect(releaseFromJson('{"manifest":"a"}')).toEqual({
+		expect(parseReleaseJson('{"manifest":"a"}')).toEqual({
 			name: null,
 			namespace: null,
 			version: null,
@@ -67,17 +67,17 @@ describe('releaseFromJson', () => {
 	});
 
 	it.each(['[]', '"a"', '1', 'true', '{', ''])('gives null for %j', json => {
-		expect(releaseFromJson(json)).toBeNull();
+		expect(parseReleaseJson(json)).toBeNull();
 	});
 
 	it('gives an empty release for null, as Go does', () => {
-		expect(releaseFromJson('null')).toMatchObject({name: null, hasInfo: false, config: {}});
+		expect(parseReleaseJson('null')).toMatchObject({name: null, hasInfo: false, config: {}});
 	});
 });
 
 // Each line was given to the decoders of Helm 3.22.0 and 4.3.1
 describe('keys are matched as Go matches them', () => {
-	const status = (info: string): string | null => releaseFromJson(`{"info":{${info}}}`)!.status;
+	const status = (info: string): string | null => parseReleaseJson(`{"info":{${info}}}`)!.status;
 
 	it.each([
 		['"STATUS":"failed"', 'failed'],
@@ -94,17 +94,17 @@ describe('keys are matched as Go matches them', () => {
 	});
 
 	it('reads a second object on top of the first', () => {
-		expect(releaseFromJson('{"info":{"status":"a","notes":"n"},"Info":{"status":"b"}}')).toMatchObject({status: 'b', notes: 'n'});
-		expect(releaseFromJson('{"info":{"status":"a","notes":"n"},"info":null}')).toMatchObject({status: null, notes: null, hasInfo: false});
-		expect(releaseFromJson('{"config":{"a":1,"b":{"c":1}},"CONFIG":{"b":{"d":2}}}')).toMatchObject({config: {a: 1, b: {d: 2}}});
+		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"Info":{"status":"b"}}')).toMatchObject({status: 'b', notes: 'n'});
+		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"info":null}')).toMatchObject({status: null, notes: null, hasInfo: false});
+		expect(parseReleaseJson('{"config":{"a":1,"b":{"c":1}},"CONFIG":{"b":{"d":2}}}')).toMatchObject({config: {a: 1, b: {d: 2}}});
 	});
 
 	it('keeps case below free maps', () => {
-		expect(releaseFromJson('{"config":{"Status":1,"status":2}}')!.config).toEqual({Status: 1, status: 2});
+		expect(parseReleaseJson('{"config":{"Status":1,"status":2}}')!.config).toEqual({Status: 1, status: 2});
 	});
 
 	it('gives keys such as __proto__ no meaning', () => {
-		const release = releaseFromJson('{"__proto__":{"manifest":"x"},"config":{"__proto__":{"polluted":true}},"info":{"constructor":1,"status":"deployed"}}')!;
+		const release = parseReleaseJson('{"__proto__":{"manifest":"x"},"config":{"__proto__":{"polluted":true}},"info":{"constructor":1,"status":"deployed"}}')!;
 		expect(release.manifest).toBe('');
 		expect(Object.keys(release.config)).toEqual(['__proto__']);
 		expect('polluted' in {}).toBe(false);
@@ -112,13 +112,13 @@ describe('keys are matched as Go matches them', () => {
 	});
 
 	it('reads hooks whose keys have another case', () => {
-		expect(releaseFromJson('{"hooks":[{"Name":"a","KIND":"Job","Last_Run":{"Phase":"Failed"}},null,{"name":"b"}]}')!.hooks).toMatchObject([{name: 'a', kind: 'Job', lastRun: {phase: 'Failed'}}, {name: 'b'}]);
+		expect(parseReleaseJson('{"hooks":[{"Name":"a","KIND":"Job","Last_Run":{"Phase":"Failed"}},null,{"name":"b"}]}')!.hooks).toMatchObject([{name: 'a', kind: 'Job', lastRun: {phase: 'Failed'}}, {name: 'b'}]);
 	});
 });
 
 it('leaves values out that are nested deeper than can be shown', () => {
 	const deep = `${'{"a":'.repeat(5000)}1${'}'.repeat(5000)}`;
-	const release = releaseFromJson(`{"config":${deep}}`)!;
+	const release = parseReleaseJson(`{"config":${deep}}`)!;
 	expect(JSON.stringify(release.config)).toBe(`${'{"a":'.repeat(500)}null${'}'.repeat(500)}`);
 	expect(release.json).toContain(deep);
 });

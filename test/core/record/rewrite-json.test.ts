@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
+import {parseReleaseJson} from '../../../source/core/record/release-from-json.ts';
 import {rewriteJson} from '../../../source/core/record/rewrite-json.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {releaseJson} from './make.ts';
@@ -40,7 +40,7 @@ describe('rewriteJson', () => {
 		['{"info":{"status":"a"},"info":{"notes":"n"}}', '{"info":{"status":"a"},"info":{"notes":"n","status":"failed"}}'],
 	])('changes the key that Helm reads: %s', (json, rewritten) => {
 		expect(failed(json)).toBe(rewritten);
-		expect(releaseFromJson(rewritten)!.status).toBe('failed');
+		expect(parseReleaseJson(rewritten)!.status).toBe('failed');
 	});
 
 	it('tells keys of values apart by their case', () => {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {createFingerprints} from '../../../source/core/redact/fingerprint.ts';
+import {createFingerprinter} from '../../../source/core/redact/fingerprint.ts';
 
 describe('fingerprints', () => {
-	const fingerprint = createFingerprints(new Uint8Array(32));
+	const fingerprint = createFingerprinter(new Uint8Array(32));
 
 	it('have four hex digits and tell no length', () => {
 		expect(fingerprint('a')).toMatch(/^⟨#[0-9a-f]{4}⟩$/v);
@@ -11,12 +11,12 @@ describe('fingerprints', () => {
 	});
 
 	it('are the same for one key and others for another', () => {
-		expect(createFingerprints(new Uint8Array(32))('value')).toBe(fingerprint('value'));
-		expect(createFingerprints(new Uint8Array(32).fill(1))('value')).not.toBe(fingerprint('value'));
+		expect(createFingerprinter(new Uint8Array(32))('value')).toBe(fingerprint('value'));
+		expect(createFingerprinter(new Uint8Array(32).fill(1))('value')).not.toBe(fingerprint('value'));
 	});
 
 	it('are equal for equal values alone, in a session of thousands', () => {
-		const many = createFingerprints(new Uint8Array(32));
+		const many = createFingerprinter(new Uint8Array(32));
 		const values = Array.from({length: 5000}, (_, index) => `value ${index}`);
 		const first = values.map(value => many(value));
 		expect(new Set(first).size).toBe(values.length);

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
+import {parseReleaseJson} from '../../../source/core/record/release-from-json.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 import type {Redactor} from '../../../source/core/redact/redactor.ts';
 
@@ -21,7 +21,7 @@ metadata: {name: s}
 stringData: {token: ${password}}
 `;
 const value = {kind: 'ConfigMap', apiVersion: 'v1', data: {...Object.fromEntries(settings), DB_PASSWORD: password}};
-const release = releaseFromJson(JSON.stringify({name: 'big', manifest, hooks: [], config: value.data}))!;
+const release = parseReleaseJson(JSON.stringify({name: 'big', manifest, hooks: [], config: value.data}))!;
 
 describe('redaction of large inputs', () => {
 	it('hides a password in the manifest and wherever it is repeated', () => {

@@ -2,7 +2,7 @@ import {Buffer} from 'node:buffer';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
-import {isReference} from '../../../source/core/redact/plain-values.ts';
+import {isPlaceholderOrReference} from '../../../source/core/redact/plain-values.ts';
 
 /** Ways to write a password down, each with the quoting of its notation. */
 const places: Readonly<Record<string, (secret: string) => string>> = {
@@ -32,7 +32,7 @@ const forms = (secret: string): string[] => [
 describe('any secret of printable characters', () => {
 	const secrets = fc.string({unit: 'grapheme-ascii', minLength: 6, maxLength: 24})
 		.map(text => text.trim())
-		.filter(text => text.length >= 6 && !isReference(text));
+		.filter(text => text.length >= 6 && !isPlaceholderOrReference(text));
 
 	it.each(Object.entries(places))('is hidden in %s', (_place, write) => {
 		fc.assert(fc.property(secrets, secret => {
@@ -47,7 +47,7 @@ describe('any secret of printable characters', () => {
 	});
 
 	// A comma at its end may be the sentence's: what is before it is then judged alone
-	const plainSecrets = secrets.filter(secret => !isReference(secret.replace(/(?<!,),+$/v, '')) && /^[\w!#%*+,\-.\/:@^~]+$/v.test(secret) && !/^[,\-=]/v.test(secret) && !/[,:=][\w\-.]*[:=]/v.test(secret));
+	const plainSecrets = secrets.filter(secret => !isPlaceholderOrReference(secret.replace(/(?<!,),+$/v, '')) && /^[\w!#%*+,\-.\/:@^~]+$/v.test(secret) && !/^[,\-=]/v.test(secret) && !/[,:=][\w\-.]*[:=]/v.test(secret));
 
 	it.each<readonly [string, (secret: string) => string]>([
 		['properties', secret => `a=b\nspring.password=${secret}\nc=d\n`],

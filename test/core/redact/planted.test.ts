@@ -1,5 +1,5 @@
 import {beforeAll, describe, expect, it} from 'vitest';
-import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
+import {parseReleaseJson} from '../../../source/core/record/release-from-json.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 import {leaksIn} from '../../plant/leaks.ts';
@@ -24,7 +24,7 @@ describe('a release full of secrets', () => {
 	});
 
 	it('is the same release as its record', () => {
-		expect(releaseFromJson(plantedReleaseJson())).toMatchObject({manifest, notes, description, config, chartValues, hooks});
+		expect(parseReleaseJson(plantedReleaseJson())).toMatchObject({manifest, notes, description, config, chartValues, hooks});
 	});
 
 	it.each([

@@ -1,7 +1,7 @@
 /* eslint-disable no-template-curly-in-string -- the inputs are shell code */
 import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {releaseFromJson} from '../../../source/core/record/release-from-json.ts';
+import {parseReleaseJson} from '../../../source/core/record/release-from-json.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
 import type {Redactor} from '../../../source/core/redact/redactor.ts';
@@ -12,7 +12,7 @@ const secret = (content: string): string => resource('Secret', {data: {settings:
 
 const redactorFor = (record: Record<string, JsonValue>): Redactor => {
 	const redactor = createRedactor(new Uint8Array(32));
-	redactor.learnRelease(releaseFromJson(JSON.stringify({name: 'app', ...record}))!);
+	redactor.learnRelease(parseReleaseJson(JSON.stringify({name: 'app', ...record}))!);
 	return redactor;
 };
 

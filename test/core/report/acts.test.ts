@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {JournalEntry} from '../../../source/core/journal/journal-text.ts';
-import {actsOf} from '../../../source/core/report/acts.ts';
-import {entriesOf} from '../../../source/core/report/own-entries.ts';
+import {buildAuditEntries} from '../../../source/core/report/acts.ts';
+import {filterJournalEntries} from '../../../source/core/report/own-entries.ts';
 
 const entry = (second: number, more: Partial<JournalEntry>): JournalEntry => ({
 	time: `2026-11-02T03:00:${String(second).padStart(2, '0')}.000Z`,
@@ -28,7 +28,7 @@ const unlock: readonly JournalEntry[] = [
 
 describe('acts of a journal', () => {
 	it('are put together from their lines, with the word on a dead client', () => {
-		expect(actsOf(unlock)).toEqual([{
+		expect(buildAuditEntries(unlock)).toEqual([{
 			began: '2026-11-02T03:00:01.000Z',
 			ended: '2026-11-02T03:00:05.000Z',
 			person: 'jo@example.test',
@@ -48,24 +48,24 @@ describe('acts of a journal', () => {
 	});
 
 	it('have no end where none was written, also when the same plan is begun again', () => {
-		const acts = actsOf([...unlock.slice(0, 4), entry(9, {}), entry(10, {result: 'succeeded'})]);
+		const acts = buildAuditEntries([...unlock.slice(0, 4), entry(9, {}), entry(10, {result: 'succeeded'})]);
 		expect(acts.map(({began, ended, result}) => [began.slice(17, 19), ended?.slice(17, 19) ?? null, result])).toEqual([['01', null, null], ['09', '10', 'succeeded']]);
 	});
 
 	it('of two that ran at the same time are kept apart by their digests', () => {
-		const acts = actsOf([entry(1, {}), entry(2, {digest: 'd2', action: 'undo'}), entry(3, {result: 'failed', reason: 'moved'}), entry(4, {digest: 'd2', action: 'undo', result: 'succeeded'})]);
+		const acts = buildAuditEntries([entry(1, {}), entry(2, {digest: 'd2', action: 'undo'}), entry(3, {result: 'failed', reason: 'moved'}), entry(4, {digest: 'd2', action: 'undo', result: 'succeeded'})]);
 		expect(acts.map(({action, result, why}) => [action, result, why])).toEqual([['unlock', 'failed', 'moved'], ['undo', 'succeeded', null]]);
 	});
 
 	it('are single lines where the journal has no more of them', () => {
-		expect(actsOf([entry(1, {
+		expect(buildAuditEntries([entry(1, {
 			action: 'reveal', digest: null, step: 'values of revision 2', result: 'shown',
 		})])).toMatchObject([{action: 'reveal', about: 'values of revision 2', result: 'shown', ended: '2026-11-02T03:00:01.000Z', steps: []}]);
-		expect(actsOf([entry(1, {result: 'succeeded'})])).toMatchObject([{action: 'unlock', result: 'succeeded'}]);
+		expect(buildAuditEntries([entry(1, {result: 'succeeded'})])).toMatchObject([{action: 'unlock', result: 'succeeded'}]);
 	});
 
 	it('name the backup by the last part of its folder, on Windows too', () => {
-		expect(actsOf([entry(1, {}), entry(2, {step: 'backup', result: 'done', reason: String.raw`C:\state\backups\2026-shop-web`})])).toMatchObject([{backupId: '2026-shop-web'}]);
+		expect(buildAuditEntries([entry(1, {}), entry(2, {step: 'backup', result: 'done', reason: String.raw`C:\state\backups\2026-shop-web`})])).toMatchObject([{backupId: '2026-shop-web'}]);
 	});
 });
 
@@ -84,6 +84,6 @@ describe('entries of a release', () => {
 		['of another release', {release: 'shop/web2'}, false],
 		['of none', {release: null}, false],
 	])('%s: %j', (_, more, isOurs) => {
-		expect(entriesOf([entry(1, more)], scope)).toHaveLength(isOurs ? 1 : 0);
+		expect(filterJournalEntries([entry(1, more)], scope)).toHaveLength(isOurs ? 1 : 0);
 	});
 });

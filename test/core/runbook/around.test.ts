@@ -1,6 +1,6 @@
 /** What is known around a release, in the whole verdict: which row comes first, what is never recommended, what is named as unknown. */
 import {describe, expect, it} from 'vitest';
-import {known} from '../../../source/core/problem/known.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import type {Facts, Finding, Triage} from '../../../source/core/runbook/types.ts';
 import {buildFacts} from '../../build/facts.ts';
@@ -15,7 +15,7 @@ const cutRollback: readonly RecordInput[] = [{revision: 1, status: 'superseded'}
 const optionOf = ({options}: Finding, wanted: string) => options.find(({id}) => id === wanted);
 
 describe('an object that is another release\'s', () => {
-	const taken = (facts: Facts): Facts => ({...facts, ownership: known([owned(other('yes'), {address: 'Deployment.apps/shop/web-0', kind: 'Deployment', name: 'web-0'})])});
+	const taken = (facts: Facts): Facts => ({...facts, ownership: toKnown([owned(other('yes'), {address: 'Deployment.apps/shop/web-0', kind: 'Deployment', name: 'web-0'})])});
 
 	it('comes before drift, which does not tell it a second time', () => {
 		const facts = taken(buildFacts(buildHistory({revision: 1, status: 'superseded'}, {revision: 2}), buildLive({2: ['foreign']})));
@@ -90,7 +90,7 @@ describe('what is not known', () => {
 	});
 
 	it('names parts of the surroundings that may not be read', () => {
-		const {unknown} = triage(buildFacts(buildHistory({revision: 1}), {surroundings: known({namespace: {known: false, why: 'forbidden', verb: 'get namespaces'}, quotas: {known: false, why: 'not-asked'}, webhooks: {known: false, why: 'failed'}})}));
+		const {unknown} = triage(buildFacts(buildHistory({revision: 1}), {clusterContext: toKnown({namespace: {known: false, why: 'forbidden', verb: 'get namespaces'}, quotas: {known: false, why: 'not-asked'}, webhooks: {known: false, why: 'failed'}})}));
 		expect(unknown).toContainEqual({what: 'whether the namespace is being deleted: you may not read it', verb: 'get namespaces'});
 		expect(unknown).toContainEqual({what: 'whether webhooks that must answer have somebody behind them: reading it failed', verb: null});
 		expect(unknown.map(({what}) => what)).not.toContain('whether a quota is used up: not looked at');
@@ -100,12 +100,12 @@ describe('what is not known', () => {
 describe('a name without records', () => {
 	it('is told by what is left of it', () => {
 		expect(rowsOf(triage(left([marked('web')])))).toEqual(['history-hole']);
-		expect(rowsOf(triage(left([marked('web', {leaving: held}), marked('more')])))).toEqual(['uninstall-stuck']);
+		expect(rowsOf(triage(left([marked('web', {deletion: held}), marked('more')])))).toEqual(['uninstall-stuck']);
 		expect(rowsOf(triage(left([])))).toEqual([]);
 	});
 
 	it('is not told where nobody may look, and the right is named', () => {
-		const found = triage(buildFacts(buildHistory(), {remains: {known: false, why: 'forbidden', verb: 'list ConfigMap'}}));
+		const found = triage(buildFacts(buildHistory(), {leftovers: {known: false, why: 'forbidden', verb: 'list ConfigMap'}}));
 		expect(found.findings).toEqual([]);
 		expect(found.unknown).toContainEqual({what: 'whether objects of it are left: you may not read it', verb: 'list ConfigMap'});
 	});
@@ -123,6 +123,6 @@ describe('mere circumstances', () => {
 
 	it('leave nothing to explain by what an upgrade changed', () => {
 		expect(rowsOf(triage(rights(someRights, upgraded)))).toEqual(['forbidden']);
-		expect(rowsOf(triage({...rights(someRights, upgraded), ownership: known([owned(other('yes'))])}))).toEqual(['stolen-object', 'forbidden', 'values-changed-alone']);
+		expect(rowsOf(triage({...rights(someRights, upgraded), ownership: toKnown([owned(other('yes'))])}))).toEqual(['stolen-object', 'forbidden', 'values-changed-alone']);
 	});
 });

@@ -1,7 +1,7 @@
 /** Facts for the rows that records, sizes, writers or a log decide. */
 import {expect} from 'vitest';
-import {known} from '../../../source/core/problem/known.ts';
-import type {Facts, Finding, SameName} from '../../../source/core/runbook/types.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
+import type {Facts, Finding, SameNameRelease} from '../../../source/core/runbook/types.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {buildLive, buildObject, liveOf} from '../../build/live.ts';
 import {buildLog} from '../../build/log.ts';
@@ -49,7 +49,7 @@ const patched = (later: number): Pick<Facts, 'drift' | 'health'> => {
 
 const writtenBy = (manager: string, created: number): Pick<RecordInput, 'manager' | 'created'> => ({manager, created});
 
-const elsewhere: SameName = {namespace: 'staging', driver: 'secret', revision: 4, status: 'deployed'};
+const elsewhere: SameNameRelease = {namespace: 'staging', driver: 'secret', revision: 4, status: 'deployed'};
 
 export const ledgerCases: Readonly<Record<string, Case>> = {
 	'record-too-large': {
@@ -82,7 +82,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 			['above one that was uninstalled after ten', of([{revision: 12, status: 'uninstalled'}], buildLog(inUse)), {recommended: null}],
 			['above a lock', of([{revision: 1, status: 'pending-install'}], buildLog(inUse)), {recommended: null}],
 			['where no record holds the name', none(buildLog(inUse)), {confidence: 'cannot-tell', recommended: null}],
-			['where another namespace holds it', none({...buildLog(inUse), elsewhere: known([elsewhere])}), {confidence: 'cannot-tell', recommended: null}],
+			['where another namespace holds it', none({...buildLog(inUse), elsewhere: toKnown([elsewhere])}), {confidence: 'cannot-tell', recommended: null}],
 		],
 		quiet: [healthy, ['the same records without a log', of([{revision: 1}])], ['a log that says something else', of([{revision: 1}], buildLog(tooLarge))]],
 	},

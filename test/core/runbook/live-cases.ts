@@ -1,10 +1,10 @@
 /** Facts for the rows that are about what stands around a release: whose its objects are, what the API server serves, what the cluster refuses, what is left. */
-import type {GoneApi, StoredApis} from '../../../source/core/manifest/stored-apis.ts';
-import type {Leaving, MarkedObject, ObjectOwner, OwnedObject} from '../../../source/core/ownership/types.ts';
-import {known} from '../../../source/core/problem/known.ts';
-import type {Right} from '../../../source/core/rights/types.ts';
-import type {Facts, Finding, SameName} from '../../../source/core/runbook/types.ts';
-import type {Surroundings} from '../../../source/core/surroundings/types.ts';
+import type {RemovedApi, StoredApis} from '../../../source/core/manifest/stored-apis.ts';
+import type {PendingDeletion, ReleaseAnnotatedResource, ObjectOwner, OwnedObject} from '../../../source/core/ownership/types.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
+import type {Permission} from '../../../source/core/rights/types.ts';
+import type {Facts, Finding, SameNameRelease} from '../../../source/core/runbook/types.ts';
+import type {ClusterContext} from '../../../source/core/surroundings/types.ts';
 import {buildFacts, helm3} from '../../build/facts.ts';
 import {buildObject, liveOf} from '../../build/live.ts';
 import {buildLog} from '../../build/log.ts';
@@ -24,7 +24,7 @@ export const owned = (owner: ObjectOwner, more: Partial<OwnedObject> = {}): Owne
 	revisions: [2, 1],
 	owner,
 	keep: {stored: false, live: false},
-	leaving: null,
+	deletion: null,
 	...more,
 });
 
@@ -39,10 +39,10 @@ type More = Parameters<typeof buildFacts>[1];
 type Inputs = readonly RecordInput[];
 
 /** Facts where whose the objects are was read. */
-export const ownership = (objects: readonly OwnedObject[], inputs: Inputs = twoRevisions, more: More = {}): Facts => buildFacts(buildHistory(...inputs), {ownership: known(objects), ...more});
+export const ownership = (objects: readonly OwnedObject[], inputs: Inputs = twoRevisions, more: More = {}): Facts => buildFacts(buildHistory(...inputs), {ownership: toKnown(objects), ...more});
 
 /** A kind that is gone: a definition that dropped a version. */
-export const gone = (revisions: readonly number[], more: Partial<GoneApi> = {}): GoneApi => ({
+export const gone = (revisions: readonly number[], more: Partial<RemovedApi> = {}): RemovedApi => ({
 	apiVersion: 'shop.example.test/v1beta1',
 	kind: 'Widget',
 	revisions,
@@ -54,7 +54,7 @@ export const gone = (revisions: readonly number[], more: Partial<GoneApi> = {}):
 
 /** Facts where discovery was asked. */
 export const discovered = (apis: Partial<StoredApis>, inputs: Inputs = twoRevisions, more: More = {}): Facts => buildFacts(buildHistory(...inputs), {
-	apis: known({gone: [], unanswered: [], ...apis}),
+	apis: toKnown({gone: [], unavailableGroups: [], ...apis}),
 	...more,
 });
 
@@ -62,54 +62,54 @@ const uninstalling: readonly RecordInput[] = [{revision: 1, status: 'uninstallin
 
 const copied: readonly RecordInput[] = [{revision: 1, objectNamespace: 'shop', namespace: 'origin'}];
 
-const home: SameName = {namespace: 'origin', driver: 'secret', revision: 1, status: 'deployed'};
+const home: SameNameRelease = {namespace: 'origin', driver: 'secret', revision: 1, status: 'deployed'};
 
 const cutRollback: readonly RecordInput[] = [{revision: 1, status: 'superseded'}, {revision: 2}, {revision: 3, status: 'pending-rollback', description: 'Rollback to 1'}];
 
-export const held: Leaving = {since: '2026-11-30T02:00:00Z', finalizers: ['example.test/guard']};
+export const held: PendingDeletion = {since: '2026-11-30T02:00:00Z', finalizers: ['example.test/guard']};
 
 /** Facts where the surroundings were read, all of them calm but for what is given. */
-export const around = (parts: Partial<Surroundings>, inputs: readonly RecordInput[] = twoRevisions): Facts => buildFacts(buildHistory(...inputs), {
-	surroundings: known({
-		namespace: known({
-			name: 'shop', phase: 'Active', leaving: null, conditions: [],
+export const around = (parts: Partial<ClusterContext>, inputs: readonly RecordInput[] = twoRevisions): Facts => buildFacts(buildHistory(...inputs), {
+	clusterContext: toKnown({
+		namespace: toKnown({
+			name: 'shop', phase: 'Active', deletion: null, conditions: [],
 		}),
-		quotas: known([]),
-		webhooks: known([]),
+		quotas: toKnown([]),
+		webhooks: toKnown([]),
 		...parts,
 	}),
 });
 
-const goingNamespace: Partial<Surroundings> = {
-	namespace: known({
-		name: 'shop', phase: 'Terminating', leaving: held, conditions: [{type: 'NamespaceFinalizersRemaining', message: 'Some content in the namespace has finalizers remaining'}],
+const goingNamespace: Partial<ClusterContext> = {
+	namespace: toKnown({
+		name: 'shop', phase: 'Terminating', deletion: held, conditions: [{type: 'NamespaceFinalizersRemaining', message: 'Some content in the namespace has finalizers remaining'}],
 	}),
 };
 
-const silentWebhook: Partial<Surroundings> = {
-	webhooks: known([{
+const silentWebhook: Partial<ClusterContext> = {
+	webhooks: toKnown([{
 		configuration: 'ValidatingWebhookConfiguration/guard', webhook: 'guard.example.test', service: 'guards/guard', why: 'no-endpoints', kinds: ['ConfigMap'],
 	}]),
 };
 
-const fullQuota: Partial<Surroundings> = {quotas: known([{quota: 'small', resource: 'configmaps', used: '4', hard: '4'}])};
+const fullQuota: Partial<ClusterContext> = {quotas: toKnown([{quota: 'small', resource: 'configmaps', used: '4', hard: '4'}])};
 
 const failedByQuota: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'failed', description: 'Upgrade "web" failed: failed to create resource: configmaps "web" is forbidden: exceeded quota: small, requested: configmaps=1, used: configmaps=4, limited: configmaps=4'}];
 
 /** An object with the release's marks, of which no record is left. */
-export const marked = (name: string, more: Partial<MarkedObject> = {}): MarkedObject => ({
+export const marked = (name: string, more: Partial<ReleaseAnnotatedResource> = {}): ReleaseAnnotatedResource => ({
 	address: `ConfigMap/shop/${name}`,
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
 	namespace: 'shop',
 	name,
 	keep: false,
-	leaving: null,
+	deletion: null,
 	...more,
 });
 
 /** Facts about a name without any record. */
-export const left = (objects: readonly MarkedObject[] | null): Facts => buildFacts(buildHistory(), objects === null ? {} : {remains: known(objects)});
+export const left = (objects: readonly ReleaseAnnotatedResource[] | null): Facts => buildFacts(buildHistory(), objects === null ? {} : {leftovers: toKnown(objects)});
 
 /** The rows that are about surroundings alone. */
 export const liveCases: Readonly<Record<string, Case>> = {
@@ -123,7 +123,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 			['another release whose records nobody may read', ownership([owned(other('unknown'))]), {confidence: 'cannot-tell', recommended: null, meaning: 'Whether release shop/other still has it is not known: reading its newest record settles it. Until then take it for in use.'}],
 			['one that another object owns', ownership([owned({kind: 'controller', by: 'Operator/main', reference: true})]), {confidence: 'certain', title: 'ConfigMap/web-config belongs to Operator/main now, and this release still lists it.'}],
 			['one that is kept both live and stored: nothing to do at once', ownership([owned(other('yes'), {keep: {stored: true, live: true}})]), {severity: 'warning', recommended: null}],
-			['several of them', ownership([owned(other('yes')), owned(other('yes'), {name: 'web-more', address: 'ConfigMap/shop/web-more'})], twoRevisions, {helm: known(helm3)}), {title: '2 objects belong to somebody else now, and this release still lists them.'}],
+			['several of them', ownership([owned(other('yes')), owned(other('yes'), {name: 'web-more', address: 'ConfigMap/shop/web-more'})], twoRevisions, {helm: toKnown(helm3)}), {title: '2 objects belong to somebody else now, and this release still lists them.'}],
 		],
 		quiet: [
 			['objects that are this release\'s', ownership([owned({kind: 'this-release'})])],
@@ -145,7 +145,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 			['a kind without a successor', discovered({gone: [gone([2], {successor: null, live: null})]}), {recommended: 'repair'}],
 			['a revision to go back to that names one, under a healthy one', discovered({gone: [gone([1])]}, [{revision: 1, status: 'superseded', manifest: '---\nold: 1\n'}, {revision: 2}]), {severity: 'info', recommended: null, title: 'A rollback to 1 would stay pending: Widget of shop.example.test/v1beta1 is served no more.'}],
 			['a release that was uninstalled: nothing hangs on it but the way back', discovered({gone: [gone([1])]}, [{revision: 1, status: 'uninstalled', description: 'Uninstallation complete'}]), {severity: 'info', recommended: null}],
-			['an API group that does not answer', discovered({unanswered: ['metrics.example.test/v1']}), {severity: 'info', confidence: 'cannot-tell', recommended: null}],
+			['an API group that does not answer', discovered({unavailableGroups: ['metrics.example.test/v1']}), {severity: 'info', confidence: 'cannot-tell', recommended: null}],
 		],
 		quiet: [
 			['a release whose kinds are all served', discovered({})],
@@ -156,12 +156,12 @@ export const liveCases: Readonly<Record<string, Case>> = {
 	},
 };
 
-const right = (verb: string, resource: string, allowed: boolean | null, needed: Right['needed'] = 'triage'): Right => ({
+const right = (verb: string, resource: string, allowed: boolean | null, needed: Permission['needed'] = 'triage'): Permission => ({
 	verb, resource, namespace: 'shop', allowed, needed, without: 'why an object is not ready',
 });
 
 /** Facts where the person's rights were asked. */
-export const rights = (list: readonly Right[], inputs: readonly RecordInput[] = twoRevisions): Facts => buildFacts(buildHistory(...inputs), {rights: known(list)});
+export const rights = (list: readonly Permission[], inputs: readonly RecordInput[] = twoRevisions): Facts => buildFacts(buildHistory(...inputs), {permissions: toKnown(list)});
 
 const failedByRights: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'failed', description: 'Upgrade "web" failed: cannot patch "web" with kind Deployment: deployments.apps "web" is forbidden: User "ci" cannot patch resource "deployments" in API group "apps" in the namespace "shop"'}];
 
@@ -170,11 +170,11 @@ const refused = 'Error: INSTALLATION FAILED: unable to continue with install: Co
 /** A log in which an object was in the way, and whose it is live; null where nobody looked. */
 export const inTheWay = (owner: ObjectOwner | null): Facts => buildFacts(buildHistory({revision: 1}), {
 	...buildLog(refused),
-	...owner !== null && {ownership: known([owned(owner, {address: 'ConfigMap/shop/taken', name: 'taken', revisions: []})])},
+	...owner !== null && {ownership: toKnown([owned(owner, {address: 'ConfigMap/shop/taken', name: 'taken', revisions: []})])},
 });
 
 /** What a person may not read and may not write, and what nobody said. */
-export const someRights: readonly Right[] = [right('list', 'pods', false), right('get', 'pods/log', false), right('get', 'secrets', true), right('patch', 'deployments.apps', false, 'rollback'), right('list', 'events', null)];
+export const someRights: readonly Permission[] = [right('list', 'pods', false), right('get', 'pods/log', false), right('get', 'secrets', true), right('patch', 'deployments.apps', false, 'rollback'), right('list', 'events', null)];
 
 /** A workload that its controller gives pods, and why it may not; the last revision failed or not. */
 export const withoutPods = (words: string, last: RecordInput): Facts => {
@@ -221,7 +221,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 		quiet: [
 			['a person who may do everything', rights([right('list', 'pods', true)])],
 			['a person who may read everything and change nothing', rights([right('patch', 'deployments.apps', false, 'rollback')])],
-			['rights that nobody could ask for', buildFacts(buildHistory(...twoRevisions), {rights: {known: false, why: 'forbidden'}})],
+			['rights that nobody could ask for', buildFacts(buildHistory(...twoRevisions), {permissions: {known: false, why: 'forbidden'}})],
 		],
 	},
 	'ownership-refused': {
@@ -241,21 +241,21 @@ export const liveFires: Readonly<Record<string, Case>> = {
 		fires: [
 			['objects with the marks of a release that has no record', left([marked('web'), marked('web-more')]), {severity: 'warning', confidence: 'certain', recommended: 'upgrade', title: 'No record of web is left, and 2 objects carry its marks.'}],
 			['objects that an uninstall kept', left([marked('web', {keep: true})]), {severity: 'info', recommended: null}],
-			['a copy of a record of another namespace, with nothing of it here', ownership([owned({kind: 'absent'})], copied, {elsewhere: known([home])}), {recommended: 'repair'}],
-			['one whose objects are here as well', ownership([owned({kind: 'other-release', namespace: 'origin', name: 'web', lists: 'yes'})], copied, {elsewhere: known([home])}), {recommended: null}],
-			['one that is nowhere else', ownership([owned({kind: 'absent'})], copied, {elsewhere: known([])}), {recommended: null}],
+			['a copy of a record of another namespace, with nothing of it here', ownership([owned({kind: 'absent'})], copied, {elsewhere: toKnown([home])}), {recommended: 'repair'}],
+			['one whose objects are here as well', ownership([owned({kind: 'other-release', namespace: 'origin', name: 'web', lists: 'yes'})], copied, {elsewhere: toKnown([home])}), {recommended: null}],
+			['one that is nowhere else', ownership([owned({kind: 'absent'})], copied, {elsewhere: toKnown([])}), {recommended: null}],
 			['one of which nobody may look elsewhere', ownership([owned({kind: 'absent'})], copied, {elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'}}), {recommended: null}],
-			['one whose objects nobody may read', buildFacts(buildHistory(...copied), {elsewhere: known([home])}), {recommended: null}],
+			['one whose objects nobody may read', buildFacts(buildHistory(...copied), {elsewhere: toKnown([home])}), {recommended: null}],
 		],
-		quiet: [['nothing that is left', left([])], ['a name that nobody looked for', left(null)], ['objects that are on their way out', left([marked('web', {leaving: held})])]],
+		quiet: [['nothing that is left', left([])], ['a name that nobody looked for', left(null)], ['objects that are on their way out', left([marked('web', {deletion: held})])]],
 	},
 	'uninstall-stuck': {
 		fires: [
-			['an object that a finalizer holds after its records are gone', left([marked('web', {leaving: held}), marked('web-more')]), {
+			['an object that a finalizer holds after its records are gone', left([marked('web', {deletion: held}), marked('web-more')]), {
 				severity: 'critical', confidence: 'certain', recommended: 'wait', title: 'web was uninstalled, and 1 object of it cannot go: it is held by example.test/guard.',
 			}],
-			['objects that are going with nothing to hold them', left([marked('web', {leaving: {...held, finalizers: []}})]), {recommended: null}],
-			['an uninstall that did not end, with an object that is held', ownership([owned({kind: 'this-release'}, {revisions: [1], leaving: held}), owned({kind: 'absent'}, {revisions: [1], address: 'Secret/shop/web', kind: 'Secret'})], uninstalling), {recommended: 'wait'}],
+			['objects that are going with nothing to hold them', left([marked('web', {deletion: {...held, finalizers: []}})]), {recommended: null}],
+			['an uninstall that did not end, with an object that is held', ownership([owned({kind: 'this-release'}, {revisions: [1], deletion: held}), owned({kind: 'absent'}, {revisions: [1], address: 'Secret/shop/web', kind: 'Secret'})], uninstalling), {recommended: 'wait'}],
 			['one that has deleted nothing', ownership([owned({kind: 'this-release'}, {revisions: [1]})], uninstalling), {recommended: 'complete'}],
 			['one that has deleted some', ownership([owned({kind: 'this-release'}, {revisions: [1]}), owned({kind: 'absent'}, {revisions: [1], address: 'Secret/shop/web', kind: 'Secret'})], uninstalling), {recommended: null}],
 			['one of which an object could not be read', ownership([owned({kind: 'this-release'}, {revisions: [1]}), owned({kind: 'unknown', verb: null}, {revisions: [1], address: 'Secret/shop/web', kind: 'Secret'})], uninstalling), {recommended: null}],

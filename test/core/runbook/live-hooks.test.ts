@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
-import {liveOutcome, postHooksOf} from '../../../source/core/runbook/live-hooks.ts';
+import {getLiveHookOutcome, getPostHookStatus} from '../../../source/core/runbook/live-hooks.ts';
 import type {LiveHook} from '../../../source/core/runbook/types.ts';
 import {at, buildHistory, type HookInput} from '../../build/record.ts';
 
 const job = (type: string | null) => ({kind: 'Job', status: {conditions: type === null ? [] : [{type, status: 'True'}]}});
 
-describe('liveOutcome', () => {
+describe('getLiveHookOutcome', () => {
 	it.each([
 		[job('Complete'), 'succeeded'],
 		[job('Failed'), 'failed'],
@@ -19,7 +19,7 @@ describe('liveOutcome', () => {
 		[{kind: 'ConfigMap'}, 'succeeded'],
 		['no object', 'unknown'],
 	] as const)('reads %j as %s', (live, outcome) => {
-		expect(liveOutcome(live)).toBe(outcome);
+		expect(getLiveHookOutcome(live)).toBe(outcome);
 	});
 });
 
@@ -32,10 +32,10 @@ const standing = (hook: Partial<HookInput>, outcome: LiveHook['outcome'] | null,
 		: [{
 			kind: 'Job', name: 'seed', events: ['post-upgrade'], outcome, created: created === null ? null : Date.parse(at(created)),
 		}];
-	return postHooksOf(history, history.revisions[0]!, live);
+	return getPostHookStatus(history, history.revisions[0]!, live);
 };
 
-describe('postHooksOf', () => {
+describe('getPostHookStatus', () => {
 	it.each([
 		['none of that event', standing({events: ['pre-upgrade']}, null), 'none'],
 		['a Job of this run that succeeded, whatever the record says', standing({}, 'succeeded'), 'done'],

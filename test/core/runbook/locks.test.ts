@@ -1,11 +1,11 @@
 /** Locks by what was seen of their client, of live objects and of the cluster: what is told, and which way out is best. */
 import {describe, expect, it} from 'vitest';
 import type {ObjectDrift} from '../../../source/core/drift/types.ts';
-import type {Runner} from '../../../source/core/lock/types.ts';
+import type {RunnerPod} from '../../../source/core/lock/types.ts';
 import {splitManifest} from '../../../source/core/manifest/split.ts';
-import {known} from '../../../source/core/problem/known.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
-import {pendingRollback} from '../../../source/core/runbook/rows/pending-rollback.ts';
+import {pendingRollbackRule} from '../../../source/core/runbook/rows/pending-rollback.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/core/runbook/types.ts';
 import {buildFacts} from '../../build/facts.ts';
@@ -22,19 +22,19 @@ const first = (inputs: readonly RecordInput[], over: Parameters<typeof buildFact
 const told = ({evidence}: Finding): string => evidence.map(({what, where}) => `${what} (${where})`).join('\n');
 const ways = ({options}: Finding): readonly string[] => options.map(({id}) => id);
 
-const runner = (over: Partial<Runner>): Facts['runners'] => known({
-	looked: ['shop', 'ci'],
-	unread: [],
+const runner = (over: Partial<RunnerPod>): Facts['runners'] => toKnown({
+	searched: ['shop', 'ci'],
+	readErrors: [],
 	found: [{
-		words: 'a GitLab runner', namespace: 'ci', pod: 'job-1', tie: 'release', state: 'ended', started: start - 5000, ended: start + 30_000, ...over,
+		label: 'a GitLab runner', namespace: 'ci', pod: 'job-1', tie: 'release', state: 'ended', started: start - 5000, ended: start + 30_000, ...over,
 	}],
 });
 
-const gone = (revisions: readonly number[]): Facts['apis'] => known({
+const gone = (revisions: readonly number[]): Facts['apis'] => toKnown({
 	gone: [{
 		apiVersion: 'example.test/v1beta1', kind: 'Widget', revisions, objects: [], successor: null, live: null,
 	}],
-	unanswered: [],
+	unavailableGroups: [],
 });
 
 const hookOf = (event: string, startedAt?: string) => ({name: 'migrate', events: [event], ...startedAt !== undefined && {phase: 'Running', startedAt}});
@@ -45,7 +45,7 @@ const liveHook = (event: string, outcome: LiveHook['outcome']): LiveHook => ({
 
 describe('a lock whose client was looked for', () => {
 	it('is held where something moves while it is watched, and is told who wrote what', () => {
-		const moved = known({
+		const moved = toKnown({
 			seconds: 20,
 			objects: 3,
 			moved: [{
@@ -61,7 +61,7 @@ describe('a lock whose client was looked for', () => {
 	});
 
 	it('stays likely where nothing moved', () => {
-		const finding = first(upgrade, {samples: known({seconds: 20, objects: 3, moved: []})});
+		const finding = first(upgrade, {samples: toKnown({seconds: 20, objects: 3, moved: []})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely', recommended: 'rollback'});
 		expect(told(finding)).toContain('which proves nothing');
 	});
@@ -80,7 +80,7 @@ describe('a lock whose client was looked for', () => {
 
 	it('is cut off for certain where the controller that wrote it was started later', () => {
 		const restarted = runner({
-			words: 'Flux\'s helm-controller', tie: 'writer', state: 'running', started: start + 60_000, ended: null,
+			label: 'Flux\'s helm-controller', tie: 'writer', state: 'running', started: start + 60_000, ended: null,
 		});
 		const finding = first([{revision: 1, manager: 'helm-controller'}, {...pending, manager: 'helm-controller'}], {now: 120, runners: restarted});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain'});
@@ -97,7 +97,7 @@ describe('a lock whose client was looked for', () => {
 	it('names the verb where pods may not be listed', () => {
 		const {unknown} = triage(buildFacts(buildHistory(...upgrade), {runners: {known: false, why: 'forbidden', verb: 'list pods'}}));
 		expect(unknown).toContainEqual({what: 'pods that could run the client of the lock: you may not read it', verb: 'list pods'});
-		const {unknown: some} = triage(buildFacts(buildHistory(...upgrade), {runners: known({found: [], looked: ['shop'], unread: [{what: 'pods that could run the client, in 3 namespaces', verb: 'list pods'}]})}));
+		const {unknown: some} = triage(buildFacts(buildHistory(...upgrade), {runners: toKnown({found: [], searched: ['shop'], readErrors: [{what: 'pods that could run the client, in 3 namespaces', verb: 'list pods'}]})}));
 		expect(some).toContainEqual({what: 'pods that could run the client, in 3 namespaces', verb: 'list pods'});
 		expect(triage(buildFacts(buildHistory({revision: 1}))).unknown.map(({what}) => what).join(' ')).not.toContain('client');
 	});
@@ -109,8 +109,8 @@ describe('the way back from a cut off upgrade', () => {
 		['a post-upgrade hook that started', [{revision: 1}, {...pending, hooks: [hookOf('post-upgrade', at(5))]}], {}, 'Job/migrate ran or may have run for 2'],
 		['a claim that only the pending revision has', [{revision: 1}, {...pending, manifest: manifestOf('PersistentVolumeClaim', 'data')}], {}, 'It deletes PersistentVolumeClaim/data'],
 		['a kind of the pending revision that is gone', upgrade, {apis: gone([2])}, 'The API server serves Widget of example.test/v1beta1 no more, which 2 names'],
-		['a body that was not read', [{revision: 1}, {...pending}], {unread: true}, 'was not read'],
-	] as const)('is of high risk, and marking failed the way, because of %s', (_, inputs, {unread = false, ...over}: {readonly unread?: boolean; readonly apis?: Facts['apis']}, warning) => {
+		['a body that was not read', [{revision: 1}, {...pending}], {readErrors: true}, 'was not read'],
+	] as const)('is of high risk, and marking failed the way, because of %s', (_, inputs, {readErrors: unread = false, ...over}: {readonly readErrors?: boolean; readonly apis?: Facts['apis']}, warning) => {
 		const history = buildHistory(...inputs);
 		const [newest, ...older] = history.revisions;
 		const facts = buildFacts(unread ? {...history, revisions: [{...newest!, record: {...newest!.record, decoded: null}}, ...older]} : history, over);
@@ -173,7 +173,7 @@ describe('a rollback that did not end', () => {
 		['is marked failed where its target can be built no more', {}, [1, 3], ['mark-failed', 'high']],
 	] as const)('%s', (_, over, apis, [recommended, risk]) => {
 		const [one, two, three] = rollback;
-		const finding = pendingRollback.judge(buildFacts(buildHistory(one!, two!, {...three!, ...over}), {apis: gone(apis)}))!;
+		const finding = pendingRollbackRule.evaluate(buildFacts(buildHistory(one!, two!, {...three!, ...over}), {apis: gone(apis)}))!;
 		expect(finding.recommended).toBe(recommended);
 		expect(finding.options.find(({id}) => id === 'rollback')?.risk).toBe(risk);
 	});
@@ -213,7 +213,7 @@ describe('images', () => {
 	it('that run are told beside those of each revision', () => {
 		const live = liveOf(2, [stored('registry.example.test/app:2')]);
 		const other = liveOf(1, [stored('registry.example.test/app:1')]);
-		const drift = live.drift.known && other.drift.known ? known({...live.drift.value, scores: [...live.drift.value.scores, ...other.drift.value.scores]}) : live.drift;
+		const drift = live.drift.known && other.drift.known ? toKnown({...live.drift.value, scores: [...live.drift.value.scores, ...other.drift.value.scores]}) : live.drift;
 		const found = triage(buildFacts(buildHistory(...upgrade), {...live, drift}));
 		expect(told(found.findings[0]!)).toContain('container app of Deployment/web-0 runs registry.example.test/app:2, the image of 2; 1 has registry.example.test/app:1 (live objects)');
 		expect(found.match.map(({revision, status, images}) => [revision, status, images])).toEqual([

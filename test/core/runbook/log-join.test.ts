@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {known} from '../../../source/core/problem/known.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
-import type {Facts, SameName, Triage} from '../../../source/core/runbook/types.ts';
+import type {Facts, SameNameRelease, Triage} from '../../../source/core/runbook/types.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {buildLog} from '../../build/log.ts';
 import {buildHistory, historyOf, type RecordInput} from '../../build/record.ts';
@@ -16,7 +16,7 @@ const lock = 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback
 const ranOut = 'Error: UPGRADE FAILED: timed out waiting for the condition';
 const owned = 'Error: UPGRADE FAILED: Unable to continue with update: Service "web" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata; annotation validation error: missing key "meta.helm.sh/release-name": must be set to "web"';
 const template = 'Error: UPGRADE FAILED: template: web/templates/deployment.yaml:21:24: executing "web/templates/deployment.yaml" at <.Values.image.tag>: nil pointer evaluating interface {}.tag';
-const staging: SameName = {namespace: 'staging', driver: 'secret', revision: 4, status: 'deployed'};
+const staging: SameNameRelease = {namespace: 'staging', driver: 'secret', revision: 4, status: 'deployed'};
 
 describe('a log beside the records', () => {
 	it('is evidence of the finding that they make', () => {
@@ -82,7 +82,7 @@ describe('a log beside the records', () => {
 
 describe('a log without any record', () => {
 	it('names the places that have the name, and recommends nothing here', () => {
-		const found = of([], 'Error: UPGRADE FAILED: "web" has no deployed releases', {elsewhere: known([staging, {...staging, namespace: 'shop', driver: 'configmap'}])});
+		const found = of([], 'Error: UPGRADE FAILED: "web" has no deployed releases', {elsewhere: toKnown([staging, {...staging, namespace: 'shop', driver: 'configmap'}])});
 		expect(brief(found)).toEqual(['no-deployed-release critical likely']);
 		expect(found.findings[0]).toMatchObject({title: 'There is no release web in namespace shop; there is one elsewhere.', meaning: 'It is in namespace staging and namespace shop as ConfigMaps: whoever ran this looked in the wrong place.', recommended: null});
 	});

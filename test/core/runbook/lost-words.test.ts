@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/core/record/types.ts';
-import {lostInWords} from '../../../source/core/runbook/lost-words.ts';
+import {formatLostValue} from '../../../source/core/runbook/lost-words.ts';
 
-const told = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string => lostInWords({path, before, after: after === undefined ? null : {value: after}}, 3, 4);
+const told = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string => formatLostValue({path, before, after: after === undefined ? null : {value: after}}, 3, 4);
 
 describe('a value that was lost', () => {
 	it.each<[readonly string[], JsonValue, JsonValue | undefined, string]>([

@@ -1,10 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import type {Owner} from '../../../source/core/ownership/types.ts';
+import type {ExternalOwner} from '../../../source/core/ownership/types.ts';
 import type {JsonValue} from '../../../source/core/record/types.ts';
-import {ownersOf} from '../../../source/core/runbook/owners.ts';
+import {findExternalOwners} from '../../../source/core/runbook/owners.ts';
 import {buildHistory, type RecordInput} from '../../build/record.ts';
 
-const owners = (...inputs: readonly RecordInput[]): readonly Owner[] => ownersOf(buildHistory(...inputs));
+const owners = (...inputs: readonly RecordInput[]): readonly ExternalOwner[] => findExternalOwners(buildHistory(...inputs));
 
 const withMark = (kind: 'labels' | 'annotations', key: string): string => `---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n  ${kind}:\n    ${key}: payments\n`;
 
@@ -50,14 +50,14 @@ describe('an owner by live objects', () => {
 	const live = (metadata: Readonly<Record<string, JsonValue>>): JsonValue => ({kind: 'ConfigMap', metadata: {name: 'web', ...metadata}});
 
 	it('is seen in what the tool put on, or in who writes them', () => {
-		expect(ownersOf(history, [live({annotations: {'argocd.argoproj.io/tracking-id': 'web:/ConfigMap:shop/web'}})])).toEqual([{tool: 'argocd', mark: 'argocd.argoproj.io/tracking-id', where: 'live ConfigMap/web'}]);
-		expect(ownersOf(history, [null, live({managedFields: [{manager: 'helm-controller', operation: 'Apply'}]})])).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'live ConfigMap/web'}]);
-		expect(ownersOf(history, [live({managedFields: [{manager: 'helm', operation: 'Apply'}, {manager: 'kube-controller-manager', operation: 'Update', subresource: 'status'}]})])).toEqual([]);
+		expect(findExternalOwners(history, [live({annotations: {'argocd.argoproj.io/tracking-id': 'web:/ConfigMap:shop/web'}})])).toEqual([{tool: 'argocd', mark: 'argocd.argoproj.io/tracking-id', where: 'live ConfigMap/web'}]);
+		expect(findExternalOwners(history, [null, live({managedFields: [{manager: 'helm-controller', operation: 'Apply'}]})])).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'live ConfigMap/web'}]);
+		expect(findExternalOwners(history, [live({managedFields: [{manager: 'helm', operation: 'Apply'}, {manager: 'kube-controller-manager', operation: 'Update', subresource: 'status'}]})])).toEqual([]);
 	});
 
 	it('is named by an object of its controller, once for each tool', () => {
-		const maker: Owner = {tool: 'k3s', mark: 'HelmChart kube-system/web keeps this release', where: 'live objects'};
-		expect(ownersOf(history, [], [maker, {...maker, mark: 'another'}])).toEqual([maker]);
+		const maker: ExternalOwner = {tool: 'k3s', mark: 'HelmChart kube-system/web keeps this release', where: 'live objects'};
+		expect(findExternalOwners(history, [], [maker, {...maker, mark: 'another'}])).toEqual([maker]);
 	});
 });
 

@@ -1,8 +1,8 @@
 /** Several things at once: the first finding is the cause, and what only follows from it is left out. */
 import {describe, expect, it} from 'vitest';
-import type {Owner} from '../../../source/core/ownership/types.ts';
-import {symptoms} from '../../../source/core/runbook/precedence.ts';
-import {rows} from '../../../source/core/runbook/rows.ts';
+import type {ExternalOwner} from '../../../source/core/ownership/types.ts';
+import {ruleSuppressions} from '../../../source/core/runbook/precedence.ts';
+import {runbookRules} from '../../../source/core/runbook/rows.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {buildLive} from '../../build/live.ts';
@@ -17,7 +17,7 @@ const told = (inputs: readonly RecordInput[], over: Over = {}): readonly string[
 const ranOut = 'Upgrade "web" failed: timed out waiting for the condition';
 const failed = (revision: number, description: string): RecordInput => ({revision, status: 'failed', description});
 const hook = 'Upgrade "web" failed: pre-upgrade hooks failed: job web-migrate failed: BackoffLimitExceeded';
-const flux: Owner = {tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 1'};
+const flux: ExternalOwner = {tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 1'};
 const many = (count: number): readonly RecordInput[] => Array.from({length: count}, (_, index) => ({revision: index + 1, status: index + 1 === count ? 'deployed' : 'superseded'}));
 
 describe('of several', () => {
@@ -41,10 +41,10 @@ describe('of several', () => {
 
 describe('the table of symptoms', () => {
 	it('names rows of the runbook, none as its own symptom, and no two as each other\'s', () => {
-		const known = new Set<string>(rows.map(({id}) => id));
-		expect(symptoms.flatMap(({of, rows: hidden}) => [of, ...hidden]).filter(row => !known.has(row))).toEqual([]);
-		expect(symptoms.filter(({of, rows: hidden}) => hidden.includes(of))).toEqual([]);
-		const pairs = symptoms.flatMap(({of, rows: hidden}) => hidden.map(row => `${of} ${row}`));
+		const known = new Set<string>(runbookRules.map(({id}) => id));
+		expect(ruleSuppressions.flatMap(({of, rows: hidden}) => [of, ...hidden]).filter(row => !known.has(row))).toEqual([]);
+		expect(ruleSuppressions.filter(({of, rows: hidden}) => hidden.includes(of))).toEqual([]);
+		const pairs = ruleSuppressions.flatMap(({of, rows: hidden}) => hidden.map(row => `${of} ${row}`));
 		expect(pairs.filter(pair => pairs.includes(pair.split(' ').toReversed().join(' ')))).toEqual([]);
 	});
 });

@@ -1,7 +1,7 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {rows} from '../../../source/core/runbook/rows.ts';
+import {runbookRules} from '../../../source/core/runbook/rows.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/core/runbook/types.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {buildLive, buildObject, forbidden, handEdit, liveOf, type LiveInput} from '../../build/live.ts';
@@ -50,7 +50,7 @@ const cases: Readonly<Record<string, Case>> = {
 	'unattended-action': {
 		fires: [[
 			'a rollback that failed after helm-triage was killed',
-			buildFacts(buildHistory({revision: 1}), {ownRun: {known: true, value: {started: 0, seen: 60_000, person: 'kim', action: 'rollback', helm: null, outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null}}}}),
+			buildFacts(buildHistory({revision: 1}), {localRun: {known: true, value: {started: 0, seen: 60_000, person: 'kim', action: 'rollback', helm: null, outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null}}}}),
 			{severity: 'warning', meaning: 'Helm failed: timeout'},
 		]],
 		quiet: [healthy],
@@ -241,24 +241,24 @@ const cases: Readonly<Record<string, Case>> = {
 	},
 };
 
-describe.each(rows)('$id', row => {
+describe.each(runbookRules)('$id', row => {
 	const all = [cases[row.id], liveFires[row.id]].filter(found => found !== undefined);
 	const fires = all.flatMap(found => found.fires);
 	const quiet = all.flatMap(found => found.quiet);
 
 	it.each(fires)('fires on %s', (_, given, expected) => {
-		const finding = row.judge(given);
+		const finding = row.evaluate(given);
 		expect(finding).toMatchObject({row: row.id, ...expected});
 		expect(finding?.title.length).toBeLessThan(100);
 	});
 
 	it.each(quiet)('is quiet on %s', (_, given) => {
-		expect(row.judge(given)).toBeNull();
+		expect(row.evaluate(given)).toBeNull();
 	});
 
 	it('recommends only what it offers, and says why an option has no command', () => {
 		for (const [, given] of fires) {
-			const finding = row.judge(given)!;
+			const finding = row.evaluate(given)!;
 			expect(finding.recommended === null || finding.options.some(({id}) => id === finding.recommended)).toBe(true);
 			expect(finding.options.filter(({command, needs}) => command === null && (needs ?? '') === '')).toEqual([]);
 			expect(finding.evidence.filter(({seen}) => seen).length).toBeGreaterThan(0);
@@ -267,7 +267,7 @@ describe.each(rows)('$id', row => {
 	});
 
 	it('has words of every kind', () => {
-		const {meaning, impact, evidence, safe, dangerous, sources} = row.words;
+		const {meaning, impact, evidence, safe, dangerous, sources} = row.page;
 		for (const words of [row.title, meaning, impact, evidence, safe, dangerous, ...sources]) {
 			expect(words.trim().length).toBeGreaterThan(5);
 			expect(words).not.toMatch(/!/v);
@@ -279,19 +279,19 @@ describe.each(rows)('$id', row => {
 
 describe('the runbook', () => {
 	it('has a firing and a quiet case for every row, and no case without one', () => {
-		expect(Object.keys(cases).toSorted()).toEqual(rows.map(({id}) => id).toSorted());
+		expect(Object.keys(cases).toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
 		expect(Object.values(cases).filter(({fires, quiet}) => fires.length === 0 || quiet.length === 0)).toEqual([]);
 	});
 
 	it('has one file a row, named as it', () => {
 		const files = readdirSync(path.join(import.meta.dirname, '../../../source/core/runbook/rows')).map(file => path.basename(file, '.ts'));
-		expect(files.toSorted()).toEqual(rows.map(({id}) => id).toSorted());
+		expect(files.toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
 	});
 
 	it('never recommends anything where it cannot tell', () => {
 		for (const {fires} of Object.values(cases)) {
 			for (const [, given] of fires) {
-				const found = rows.map(row => row.judge(given)).filter(finding => finding?.confidence === 'cannot-tell');
+				const found = runbookRules.map(row => row.evaluate(given)).filter(finding => finding?.confidence === 'cannot-tell');
 				expect(found.map(finding => finding?.recommended)).toEqual(found.map(() => null));
 			}
 		}

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {known, notAsked} from '../../../source/core/problem/known.ts';
-import {liveInWords} from '../../../source/core/runbook/live-words.ts';
+import {toKnown, notRequested} from '../../../source/core/problem/known.ts';
+import {formatLiveSummary} from '../../../source/core/runbook/live-words.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import type {Facts, Triage} from '../../../source/core/runbook/types.ts';
 import {buildFacts, helm3} from '../../build/facts.ts';
@@ -42,11 +42,11 @@ describe('triage', () => {
 		expect(of([{revision: 1}]).live).toBeNull();
 		const {findings, live} = of([{revision: 1}], buildLive({1: ['equal', 'equal']}));
 		expect({findings, live}).toEqual({findings: [], live: {objects: 2, ready: 2, differs: 0, folded: 0, added: 0}});
-		expect(liveInWords({live})).toBe('2 of 2 objects ready, live equals stored');
-		expect(liveInWords({live: {objects: 1, ready: 1, differs: 0, folded: 3, added: 0}})).toBe('1 of 1 object ready, live equals stored (3 defaults folded)');
-		expect(liveInWords({live: {objects: 9, ready: 8, differs: 1, folded: 0, added: 0}})).toBe('8 of 9 objects ready, 1 not as stored');
-		expect(liveInWords({live: {objects: 9, ready: 9, differs: 0, folded: 0, added: 1}})).toBe('9 of 9 objects ready, live equals stored, 1 added by others (drift --all shows it)');
-		expect(liveInWords({live: null})).toBeNull();
+		expect(formatLiveSummary({live})).toBe('2 of 2 objects ready, live equals stored');
+		expect(formatLiveSummary({live: {objects: 1, ready: 1, differs: 0, folded: 3, added: 0}})).toBe('1 of 1 object ready, live equals stored (3 defaults folded)');
+		expect(formatLiveSummary({live: {objects: 9, ready: 8, differs: 1, folded: 0, added: 0}})).toBe('8 of 9 objects ready, 1 not as stored');
+		expect(formatLiveSummary({live: {objects: 9, ready: 9, differs: 0, folded: 0, added: 1}})).toBe('9 of 9 objects ready, live equals stored, 1 added by others (drift --all shows it)');
+		expect(formatLiveSummary({live: null})).toBeNull();
 	});
 
 	it('says which live objects it could not read, with the verb', () => {
@@ -66,8 +66,8 @@ describe('the command', () => {
 
 	it('is exact for Helm 3, and portable where no Helm is known', () => {
 		const portable = 'helm rollback web 1 --kube-context=eu --namespace=shop --history-max=0 --wait --timeout=5m0s';
-		expect(of(lock, {helm: known(helm3)}).recommended?.command).toBe(portable);
-		expect(of(lock, {helm: notAsked}).recommended?.command).toBe(portable);
+		expect(of(lock, {helm: toKnown(helm3)}).recommended?.command).toBe(portable);
+		expect(of(lock, {helm: notRequested}).recommended?.command).toBe(portable);
 	});
 
 	it('carries what else chooses the cluster, quoted', () => {

@@ -1,7 +1,7 @@
 /** For each situation the fact that decides it, there and taken away: then it is left open, with what would settle it, or the row is quiet. */
 import {describe, expect, it} from 'vitest';
-import {known} from '../../../source/core/problem/known.ts';
-import {rows} from '../../../source/core/runbook/rows.ts';
+import {toKnown} from '../../../source/core/problem/known.ts';
+import {runbookRules} from '../../../source/core/runbook/rows.ts';
 import type {Facts, Finding} from '../../../source/core/runbook/types.ts';
 import {buildFacts} from '../../build/facts.ts';
 import {buildLive, buildObject, forbidden, liveOf} from '../../build/live.ts';
@@ -70,7 +70,7 @@ const cases: Readonly<Record<typeof situations[number], Case>> = {
 		decides: 'the age of the lock', there: of([{revision: 1, status: 'pending-install'}]), away: of([{revision: 1, status: 'pending-install'}], floor), settles: /live objects and hook Jobs/v,
 	},
 	'no-deployed-release': {
-		decides: 'whether the name is elsewhere', there: buildFacts(historyOf(), {...nowhere, elsewhere: known([])}), away: buildFacts(historyOf(), {...nowhere, elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'}}), settles: /missing right: list secrets in all namespaces/v,
+		decides: 'whether the name is elsewhere', there: buildFacts(historyOf(), {...nowhere, elsewhere: toKnown([])}), away: buildFacts(historyOf(), {...nowhere, elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'}}), settles: /missing right: list secrets in all namespaces/v,
 	},
 	'wait-timed-out': {
 		decides: 'what is ready by now', there: of(failed('context deadline exceeded'), buildLive({2: ['equal failed']})), away: of(failed('context deadline exceeded'), forbidden), settles: /whether the objects of 2 are live and ready/v,
@@ -137,8 +137,8 @@ const cases: Readonly<Record<typeof situations[number], Case>> = {
 	},
 	'unattended-action': {
 		decides: 'the local journal',
-		there: of([{revision: 1}], {ownRun: known({started: 0, seen: 60_000, person: 'kim', action: 'rollback', helm: null, outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null}})}),
-		away: of([{revision: 1}], {ownRun: {known: false, why: 'failed'}}),
+		there: of([{revision: 1}], {localRun: toKnown({started: 0, seen: 60_000, person: 'kim', action: 'rollback', helm: null, outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null}})}),
+		away: of([{revision: 1}], {localRun: {known: false, why: 'failed'}}),
 		settles: null,
 	},
 	'hook-leftover': told(leftover),
@@ -154,16 +154,16 @@ const cases: Readonly<Record<typeof situations[number], Case>> = {
 /** Everything that a finding says besides its options. */
 const wordsOf = ({title, meaning, evidence, avoid}: Finding): string => [title, meaning, ...evidence.filter(({seen}) => !seen).map(({what}) => what), ...avoid].join('\n');
 
-describe.each(rows)('$id', row => {
+describe.each(runbookRules)('$id', row => {
 	const found = cases[row.id as keyof typeof cases];
 
 	it(`rests on ${found?.decides ?? 'a fact that no test names'}`, () => {
-		expect(row.judge(found.there)).toMatchObject({row: row.id});
-		expect(row.judge(found.there)?.confidence).not.toBe('cannot-tell');
+		expect(row.evaluate(found.there)).toMatchObject({row: row.id});
+		expect(row.evaluate(found.there)?.confidence).not.toBe('cannot-tell');
 	});
 
 	it('decides nothing without it', () => {
-		const finding = row.judge(found.away);
+		const finding = row.evaluate(found.away);
 		if (found.settles === null) {
 			expect(finding).toBeNull();
 		} else {
@@ -176,7 +176,7 @@ describe.each(rows)('$id', row => {
 
 describe('every situation of the runbook', () => {
 	it('has a row, a page, and a fact that decides it', () => {
-		expect(rows.map(({id}) => id).toSorted()).toEqual([...situations].toSorted());
+		expect(runbookRules.map(({id}) => id).toSorted()).toEqual([...situations].toSorted());
 		expect(Object.keys(cases).toSorted()).toEqual([...situations].toSorted());
 	});
 });

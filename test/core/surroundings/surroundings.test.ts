@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/core/record/types.ts';
-import {fullQuotas} from '../../../source/core/surroundings/full-quotas.ts';
-import {namespaceState} from '../../../source/core/surroundings/namespace-state.ts';
-import {askedWebhooks, hasReadyEndpoint, type WrittenKind} from '../../../source/core/surroundings/webhooks.ts';
+import {findExhaustedQuotas} from '../../../source/core/surroundings/full-quotas.ts';
+import {parseNamespaceState} from '../../../source/core/surroundings/namespace-state.ts';
+import {findMatchingWebhooks, hasReadyEndpoint, type AdmissionTarget} from '../../../source/core/surroundings/webhooks.ts';
 
 type Part = Readonly<Record<string, JsonValue>>;
 
@@ -10,7 +10,7 @@ const quota = (hard: Part, used: Part): JsonValue => ({metadata: {name: 'small'}
 
 describe('a quota', () => {
 	it('is full where used is hard, by quantity', () => {
-		expect(fullQuotas([quota({configmaps: '4', pods: '10', 'requests.cpu': '1'}, {configmaps: '4', pods: '3', 'requests.cpu': '1000m'})])).toEqual([
+		expect(findExhaustedQuotas([quota({configmaps: '4', pods: '10', 'requests.cpu': '1'}, {configmaps: '4', pods: '3', 'requests.cpu': '1000m'})])).toEqual([
 			{
 				quota: 'small', resource: 'configmaps', used: '4', hard: '4',
 			},
@@ -21,34 +21,34 @@ describe('a quota', () => {
 	});
 
 	it('that was lowered below what is used is full, one that was not counted is not', () => {
-		expect(fullQuotas([quota({pods: '2'}, {pods: '5'})])).toHaveLength(1);
-		expect(fullQuotas([quota({pods: '2'}, {}), quota({pods: 'many'}, {pods: '1'}), {metadata: {name: 'new'}}, null])).toEqual([]);
+		expect(findExhaustedQuotas([quota({pods: '2'}, {pods: '5'})])).toHaveLength(1);
+		expect(findExhaustedQuotas([quota({pods: '2'}, {}), quota({pods: 'many'}, {pods: '1'}), {metadata: {name: 'new'}}, null])).toEqual([]);
 	});
 });
 
 describe('a namespace', () => {
 	it('that is being deleted says since when, what holds it and why', () => {
-		expect(namespaceState({
+		expect(parseNamespaceState({
 			metadata: {name: 'shop', deletionTimestamp: '2026-11-30T02:00:00Z'},
 			spec: {finalizers: ['kubernetes', 'example.test/guard']},
 			status: {phase: 'Terminating', conditions: [{type: 'NamespaceContentRemaining', status: 'True', message: 'Some resources are remaining'}, {type: 'NamespaceDeletionDiscoveryFailure', status: 'False', message: 'All resources discovered'}]},
 		})).toEqual({
 			name: 'shop',
 			phase: 'Terminating',
-			leaving: {since: '2026-11-30T02:00:00Z', finalizers: ['example.test/guard']},
+			deletion: {since: '2026-11-30T02:00:00Z', finalizers: ['example.test/guard']},
 			conditions: [{type: 'NamespaceContentRemaining', message: 'Some resources are remaining'}],
 		});
 	});
 
 	it('that stays has nothing to say, and what is none is none', () => {
-		expect(namespaceState({metadata: {name: 'shop'}, spec: {finalizers: ['kubernetes']}, status: {phase: 'Active'}})).toEqual({
-			name: 'shop', phase: 'Active', leaving: null, conditions: [],
+		expect(parseNamespaceState({metadata: {name: 'shop'}, spec: {finalizers: ['kubernetes']}, status: {phase: 'Active'}})).toEqual({
+			name: 'shop', phase: 'Active', deletion: null, conditions: [],
 		});
-		expect(namespaceState(null)).toBe(null);
+		expect(parseNamespaceState(null)).toBe(null);
 	});
 });
 
-const configMaps: WrittenKind = {
+const configMaps: AdmissionTarget = {
 	apiVersion: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true, labels: [{app: 'web'}],
 };
 
@@ -66,11 +66,11 @@ const configuration = (webhook: Part): JsonValue => ({
 
 const shop: Readonly<Record<string, string>> = {team: 'shop'};
 
-const asked = (webhook: Part, labels: Readonly<Record<string, string>> | null = shop): number => askedWebhooks([configuration(webhook)], [configMaps], labels).length;
+const asked = (webhook: Part, labels: Readonly<Record<string, string>> | null = shop): number => findMatchingWebhooks([configuration(webhook)], [configMaps], labels).length;
 
 describe('a webhook that must answer', () => {
 	it('is named with its service and the kinds that it asks about', () => {
-		expect(askedWebhooks([configuration({})], [configMaps], {})).toEqual([{
+		expect(findMatchingWebhooks([configuration({})], [configMaps], {})).toEqual([{
 			configuration: 'ValidatingWebhookConfiguration/guard', webhook: 'guard.example.test', service: {namespace: 'guards', name: 'guard'}, kinds: ['ConfigMap'],
 		}]);
 	});

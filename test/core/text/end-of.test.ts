@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {endOf} from '../../../source/core/text/end-of.ts';
+import {takeLastLinesByBytes} from '../../../source/core/text/end-of.ts';
 
-describe('endOf', () => {
+describe('takeLastLinesByBytes', () => {
 	it.each([
 		[['a', 'b', 'c'], 5, ['a', 'b', 'c']],
 		[['a', 'b', 'c'], 4, ['b', 'c']],
@@ -11,6 +11,6 @@ describe('endOf', () => {
 		[['a'], 0, []],
 		[[], 10, []],
 	])('of %j within %i bytes is %j', (lines, bytes, end) => {
-		expect(endOf(lines, bytes)).toEqual(end);
+		expect(takeLastLinesByBytes(lines, bytes)).toEqual(end);
 	});
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {glob, matchesGlob} from '../../../source/core/text/glob.ts';
+import {createGlob, matchesGlob} from '../../../source/core/text/glob.ts';
 
 describe('a name pattern', () => {
 	it.each([
@@ -20,7 +20,7 @@ describe('a name pattern', () => {
 		['WEB', 'web', false],
 		['a.c', 'abc', false],
 	])('%s against %s', (pattern, name, fits) => {
-		expect(matchesGlob(glob(pattern), name)).toBe(fits);
+		expect(matchesGlob(createGlob(pattern), name)).toBe(fits);
 	});
 
 	it('says what the same expression says', () => {
@@ -28,11 +28,11 @@ describe('a name pattern', () => {
 		const patterns = fc.string({unit: fc.constantFrom('a', 'b', '-', '*', '?'), maxLength: 8});
 		fc.assert(fc.property(patterns, letters, (pattern, name) => {
 			const expression = new RegExp(`^${pattern.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'v');
-			expect(matchesGlob(glob(pattern), name)).toBe(expression.test(name));
+			expect(matchesGlob(createGlob(pattern), name)).toBe(expression.test(name));
 		}));
 	});
 
 	it('takes no longer for a pattern of many stars', () => {
-		expect(matchesGlob(glob(`${'*a'.repeat(120)}b`), 'a'.repeat(253))).toBe(false);
+		expect(matchesGlob(createGlob(`${'*a'.repeat(120)}b`), 'a'.repeat(253))).toBe(false);
 	});
 });

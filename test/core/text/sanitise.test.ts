@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {escapeControl, stripControl} from '../../../source/core/text/sanitise.ts';
+import {escapeControlCharacters, stripControlCharacters} from '../../../source/core/text/sanitise.ts';
 
-describe('stripControl', () => {
+describe('stripControlCharacters', () => {
 	it.each([
 		['plain text', 'plain text'],
 		['two\nlines', 'two\nlines'],
@@ -31,40 +31,40 @@ describe('stripControl', () => {
 		['join\u{200D}er', 'join<U+200D>er'],
 		['naïve ✖ ▸ ⟨#3fa9⟩ 日本', 'naïve ✖ ▸ ⟨#3fa9⟩ 日本'],
 	])('%j becomes %j', (text, expected) => {
-		expect(stripControl(text)).toBe(expected);
+		expect(stripControlCharacters(text)).toBe(expected);
 	});
 
 	it('puts many lines into one', () => {
-		expect(stripControl('failed pre-install: 1 error occurred:\n\t* job x failed\n\n', 'mark')).toBe('failed pre-install: 1 error occurred: ⏎ * job x failed');
+		expect(stripControlCharacters('failed pre-install: 1 error occurred:\n\t* job x failed\n\n', 'mark')).toBe('failed pre-install: 1 error occurred: ⏎ * job x failed');
 	});
 
 	it('leaves nothing that a terminal obeys, and nothing to do a second time', () => {
 		const unit = fc.constantFrom('\u{1B}', '[', ']', '\u{7}', '\u{9B}', 'm', '3', '\\', '\n', '\r', '\t', 'P', '\u{200D}', '\u{FE0F}', '😀', '\u{202E}', 'a', '\u{D83D}', '\u{FEFF}');
 		fc.assert(fc.property(fc.string({unit, maxLength: 40}), text => {
-			const once = stripControl(text);
+			const once = stripControlCharacters(text);
 			expect(once).not.toMatch(/[[\p{Control}\p{Format}]--[\n\u{200D}]]/v);
-			expect(stripControl(once)).toBe(once);
+			expect(stripControlCharacters(once)).toBe(once);
 		}));
 	});
 
 	it('takes linear time on what looks like endless sequences', () => {
 		const hostile = '\u{1B}[;'.repeat(300_000) + '\u{1B}]'.repeat(300_000);
-		expect(stripControl(hostile)).not.toContain('\u{1B}');
+		expect(stripControlCharacters(hostile)).not.toContain('\u{1B}');
 	});
 });
 
-describe('escapeControl', () => {
+describe('escapeControlCharacters', () => {
 	it('says the same to a JSON parser', () => {
 		fc.assert(fc.property(fc.string({unit: 'binary'}), text => {
-			const json = escapeControl(JSON.stringify(text));
+			const json = escapeControlCharacters(JSON.stringify(text));
 			expect(JSON.parse(json)).toBe(text);
-			expect(stripControl(json)).toBe(json);
+			expect(stripControlCharacters(json)).toBe(json);
 		}));
 	});
 
 	it('takes texts of many megabytes', () => {
 		const long = 'plain text '.repeat(2_000_000);
-		expect(escapeControl(long)).toHaveLength(long.length);
-		expect(stripControl(long)).toHaveLength(long.length);
+		expect(escapeControlCharacters(long)).toHaveLength(long.length);
+		expect(stripControlCharacters(long)).toHaveLength(long.length);
 	});
 });

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {ago, clock, dayAndClock, duration, span, utc} from '../../../source/core/text/times.ts';
+import {formatAge, formatLocalTime, formatLocalDateTime, formatDuration, formatShortDuration, formatUtcTime} from '../../../source/core/text/times.ts';
 
 const now = Date.UTC(2026, 10, 30, 2, 12, 5);
 
@@ -15,18 +15,18 @@ describe('ago', () => {
 		[0, '0s', '0 s ago'],
 		[-30, '0s', '0 s ago'],
 	])('%d seconds ago', (seconds, table, sentence) => {
-		expect(ago(now - (seconds * 1000), now)).toBe(table);
-		expect(ago(now - (seconds * 1000), now, 'sentence')).toBe(sentence);
+		expect(formatAge(now - (seconds * 1000), now)).toBe(table);
+		expect(formatAge(now - (seconds * 1000), now, 'sentence')).toBe(sentence);
 	});
 
 	it('marks what is not known', () => {
-		expect(ago(null, now)).toBe('·');
-		expect(ago(NaN, now)).toBe('·');
-		expect(span(null, 'sentence')).toBe('·');
+		expect(formatAge(null, now)).toBe('·');
+		expect(formatAge(NaN, now)).toBe('·');
+		expect(formatShortDuration(null, 'sentence')).toBe('·');
 	});
 
 	it('says how long in a sentence', () => {
-		expect(span(41 * 60, 'sentence')).toBe('41 min');
+		expect(formatShortDuration(41 * 60, 'sentence')).toBe('41 min');
 	});
 });
 
@@ -40,15 +40,15 @@ describe('duration', () => {
 		[86_400, '1d 0h'],
 		[null, '·'],
 	])('%j seconds', (seconds, expected) => {
-		expect(duration(seconds)).toBe(expected);
+		expect(formatDuration(seconds)).toBe(expected);
 	});
 });
 
 describe('absolute times', () => {
 	it('are RFC 3339 in UTC in files', () => {
-		expect(utc(now)).toBe('2026-11-30T02:12:05Z');
-		expect(utc(now + 250)).toBe('2026-11-30T02:12:05.250Z');
-		expect(utc(NaN)).toBe('·');
+		expect(formatUtcTime(now)).toBe('2026-11-30T02:12:05Z');
+		expect(formatUtcTime(now + 250)).toBe('2026-11-30T02:12:05.250Z');
+		expect(formatUtcTime(NaN)).toBe('·');
 	});
 
 	it.each([
@@ -57,10 +57,10 @@ describe('absolute times', () => {
 		[-210, '22:42 -0330'],
 		[345, '07:57 +0545'],
 	])('carry the zone on screen, %i minutes east', (offset, expected) => {
-		expect(clock(now, offset)).toBe(expected);
+		expect(formatLocalTime(now, offset)).toBe(expected);
 	});
 
 	it('carry the day of the zone where it matters', () => {
-		expect(dayAndClock(now, -210)).toBe('2026-11-29 22:42 -0330');
+		expect(formatLocalDateTime(now, -210)).toBe('2026-11-29 22:42 -0330');
 	});
 });

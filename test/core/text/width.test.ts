@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import type {Shown} from '../../../source/core/text/shown.ts';
-import {cut, cutMiddle, fit, headOf, tailOf, widthOf} from '../../../source/core/text/width.ts';
+import type {SafeText} from '../../../source/core/text/shown.ts';
+import {truncateEnd, truncateMiddle, fitToWidth, takeLeadingColumns, takeTrailingColumns, getDisplayWidth} from '../../../source/core/text/width.ts';
 
-const as = (text: string): Shown => text as Shown;
+const as = (text: string): SafeText => text as SafeText;
 const family = '👨‍👩‍👧';
 
-describe('widthOf', () => {
+describe('getDisplayWidth', () => {
 	it.each([
 		['', 0],
 		['payments/api', 12],
@@ -16,7 +16,7 @@ describe('widthOf', () => {
 		['✖ failed', 8],
 		['⟨#3fa9⟩', 7],
 	])('%j takes %i columns', (text, columns) => {
-		expect(widthOf(text)).toBe(columns);
+		expect(getDisplayWidth(text)).toBe(columns);
 	});
 });
 
@@ -32,19 +32,19 @@ describe('fit', () => {
 		['日本語', 4, 'left', '日… '],
 		['日本語', 4, 'right', ' 日…'],
 	] as const)('%j in %i columns, %s', (text, columns, align, expected) => {
-		expect(fit(as(text), columns, align)).toBe(expected);
+		expect(fitToWidth(as(text), columns, align)).toBe(expected);
 	});
 
 	it('never cuts inside of what a person counts as one character', () => {
-		expect(fit(as(`ab${family}cd`), 4)).toBe('ab… ');
-		expect(fit(as(`ab${family}cd`), 5)).toBe(`ab${family}…`);
+		expect(fitToWidth(as(`ab${family}cd`), 4)).toBe('ab… ');
+		expect(fitToWidth(as(`ab${family}cd`), 5)).toBe(`ab${family}…`);
 	});
 
 	it('always gives exactly the columns asked for', () => {
 		fc.assert(fc.property(fc.string({unit: 'grapheme'}), fc.nat(40), fc.constantFrom('left', 'right'), (text, columns, align) => {
 			fc.pre(!/\p{Control}/v.test(text));
-			const fitted = fit(as(text), columns, align);
-			expect(widthOf(fitted)).toBe(columns);
+			const fitted = fitToWidth(as(text), columns, align);
+			expect(getDisplayWidth(fitted)).toBe(columns);
 		}));
 	});
 });
@@ -56,16 +56,16 @@ describe('cutting', () => {
 		['prod-eu › payments › api', 3, 'p…i'],
 		['prod-eu › payments › api', 2, 'p…'],
 	])('cuts the middle of %j to %i columns', (text, columns, expected) => {
-		expect(cutMiddle(as(text), columns)).toBe(expected);
+		expect(truncateMiddle(as(text), columns)).toBe(expected);
 	});
 
 	it('leaves a text that fits as it is', () => {
-		expect(cut(as('日本'), 4)).toBe('日本');
+		expect(truncateEnd(as('日本'), 4)).toBe('日本');
 	});
 
 	it('takes heads and tails by width', () => {
-		expect(headOf(as('日本語'), 3)).toBe('日');
-		expect(tailOf(as('日本語'), 3)).toBe('語');
-		expect(tailOf(as('api'), 0)).toBe('');
+		expect(takeLeadingColumns(as('日本語'), 3)).toBe('日');
+		expect(takeTrailingColumns(as('日本語'), 3)).toBe('語');
+		expect(takeTrailingColumns(as('api'), 0)).toBe('');
 	});
 });

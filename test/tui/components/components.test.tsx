@@ -1,20 +1,20 @@
 import {render} from 'ink-testing-library';
 import {describe, expect, it} from 'vitest';
-import {words, type Shown} from '../../../source/core/text/shown.ts';
-import {headerLine, type HeaderModel} from '../../../source/tui/components/header.ts';
-import {hintsLine} from '../../../source/tui/components/hints.ts';
-import {inputLine} from '../../../source/tui/components/input-line.ts';
+import {safeLiteral, type SafeText} from '../../../source/core/text/shown.ts';
+import {renderHeader, type HeaderModel} from '../../../source/tui/components/header.ts';
+import {renderHintBar} from '../../../source/tui/components/hints.ts';
+import {renderInputLine} from '../../../source/tui/components/input-line.ts';
 import {Line} from '../../../source/tui/components/line.tsx';
 import {Lines} from '../../../source/tui/components/lines.tsx';
-import {cutPieces, gap, line, piece, piecesWidth, spread, type LineSpec} from '../../../source/tui/components/piece.ts';
-import {pinnedLines} from '../../../source/tui/components/pinned.ts';
-import {fitQualified} from '../../../source/tui/components/qualified.ts';
-import {tabsLine} from '../../../source/tui/components/tabs.ts';
-import {paneLines} from '../../../source/tui/components/text-pane.ts';
-import {glyphsFor} from '../../../source/tui/theme/glyphs.ts';
+import {truncatePieces, gap, line, piece, measurePieces, justifyLine, type LineSpec} from '../../../source/tui/components/piece.ts';
+import {renderPinnedLayout} from '../../../source/tui/components/pinned.ts';
+import {fitQualifiedName} from '../../../source/tui/components/qualified.ts';
+import {renderTabBar} from '../../../source/tui/components/tabs.ts';
+import {renderTextPane} from '../../../source/tui/components/text-pane.ts';
+import {getGlyphs} from '../../../source/tui/theme/glyphs.ts';
 
-const glyphs = glyphsFor(true);
-const text = (raw: string): Shown => raw as Shown;
+const glyphs = getGlyphs(true);
+const text = (raw: string): SafeText => raw as SafeText;
 const plain = ({pieces}: LineSpec): string => pieces.map(part => part.text).join('');
 const numbered = (count: number, name: string): LineSpec[] => Array.from({length: count}, (_, index) => line(piece(text(`${name} ${index}`))));
 
@@ -25,15 +25,15 @@ describe('a line', () => {
 	});
 
 	it('is as wide as the screen under the cursor', () => {
-		expect(cutPieces([piece(text('ab')), piece(text('cdef'))], 4).map(part => part.text)).toEqual(['ab', 'c…']);
+		expect(truncatePieces([piece(text('ab')), piece(text('cdef'))], 4).map(part => part.text)).toEqual(['ab', 'c…']);
 		const {lastFrame} = render(<Line spec={{pieces: [piece(text('ab'))], selected: true}} columns={5}/>);
 		expect(lastFrame()).toMatch(/^ab {0,3}$/v);
 	});
 
 	it('has its right end at the edge, and its left end gives way', () => {
-		const spec = spread([piece(text('a long way to the left'))], [piece(words('right'))], 20);
+		const spec = justifyLine([piece(text('a long way to the left'))], [piece(safeLiteral('right'))], 20);
 		expect(plain(spec)).toBe('a long way to… right');
-		expect(piecesWidth(spec.pieces)).toBe(20);
+		expect(measurePieces(spec.pieces)).toBe(20);
 	});
 });
 
@@ -48,8 +48,8 @@ describe('a block of lines', () => {
 
 describe('a body with ends that stay', () => {
 	const middle = numbered(20, 'evidence').map((spec, index) => ({...spec, selected: index === 12}));
-	const lines = pinnedLines({
-		top: [line(piece(words('verdict')))], middle, bottom: [line(piece(words('do not')))], focus: 12, spaced: true,
+	const lines = renderPinnedLayout({
+		top: [line(piece(safeLiteral('verdict')))], middle, bottom: [line(piece(safeLiteral('do not')))], focus: 12, spaced: true,
 	}, 8);
 
 	it('keeps verdict and warning, and what the cursor is on', () => {
@@ -72,36 +72,36 @@ describe('the header', () => {
 	const model: HeaderModel = {
 		crumbs: [text('arn:aws:eks:eu-west-1:123456789012:cluster/prod-eu'), text('payments'), text('api')],
 		title: {text: text('14 pending-upgrade'), tone: 'bad'},
-		readOnly: words('read-only'),
+		readOnly: safeLiteral('read-only'),
 		helm: {text: text('helm 4.3.1'), tone: 'quiet'},
 		mark: null,
 		fresh: {text: text('read 2 s ago'), tone: 'quiet'},
 	};
 
 	it.each([160, 100, 80, 60, 40])('of %d columns has one full line that names the release and how fresh it is', columns => {
-		const shown = plain(headerLine(model, columns, glyphs));
-		expect(piecesWidth(headerLine(model, columns, glyphs).pieces)).toBe(columns);
+		const shown = plain(renderHeader(model, columns, glyphs));
+		expect(measurePieces(renderHeader(model, columns, glyphs).pieces)).toBe(columns);
 		expect(shown).toContain('read-only');
 		expect(shown).toContain('read 2 s ago');
 		expect(shown).toContain('api');
 	});
 
 	it('loses the middle of the crumbs before Helm\'s version', () => {
-		expect(plain(headerLine(model, 120, glyphs))).toContain('…/prod-eu › payments › api');
-		expect(plain(headerLine(model, 80, glyphs))).toMatch(/› … › api.*helm 4\.3\.1/v);
-		expect(plain(headerLine(model, 64, glyphs))).not.toContain('helm');
+		expect(plain(renderHeader(model, 120, glyphs))).toContain('…/prod-eu › payments › api');
+		expect(plain(renderHeader(model, 80, glyphs))).toMatch(/› … › api.*helm 4\.3\.1/v);
+		expect(plain(renderHeader(model, 64, glyphs))).not.toContain('helm');
 	});
 });
 
 describe('the hint bar', () => {
-	const hint = (key: string, what: string) => ({key: text(key), words: text(what)});
+	const hint = (key: string, what: string) => ({key: text(key), label: text(what)});
 
 	it('drops hints from the end, never help and the way out', () => {
 		const hints = [hint('⏎', 'open'), hint('/', 'filter'), hint('s', 'sort'), hint('R', 'roll back')];
 		const last = [hint('?', 'help'), hint('q', 'quit')];
-		expect(plain(hintsLine(hints, last, 80))).toBe(' ⏎ open  / filter  s sort  R roll back  ? help  q quit');
-		expect(plain(hintsLine(hints, last, 40))).toBe(' ⏎ open  / filter  ? help  q quit');
-		expect(plain(hintsLine(hints, last, 20))).toBe(' ? help  q quit');
+		expect(plain(renderHintBar(hints, last, 80))).toBe(' ⏎ open  / filter  s sort  R roll back  ? help  q quit');
+		expect(plain(renderHintBar(hints, last, 40))).toBe(' ⏎ open  / filter  ? help  q quit');
+		expect(plain(renderHintBar(hints, last, 20))).toBe(' ? help  q quit');
 	});
 });
 
@@ -113,24 +113,24 @@ describe('tabs', () => {
 	];
 
 	it('keep their digits; only the current one keeps its name when it is narrow', () => {
-		expect(plain(tabsLine(tabs, 80))).toBe(' 1 Decision  2 History  5 Values');
-		expect(plain(tabsLine(tabs, 20))).toBe(' 1  2 History  5');
+		expect(plain(renderTabBar(tabs, 80))).toBe(' 1 Decision  2 History  5 Values');
+		expect(plain(renderTabBar(tabs, 20))).toBe(' 1  2 History  5');
 	});
 });
 
 describe('a qualified name', () => {
 	it('gives its namespace away before its name', () => {
-		expect(fitQualified(text('payments'), text('api'), 14)).toBe('payments/api  ');
-		expect(fitQualified(text('monitoring'), text('prometheus'), 16)).toBe('moni…/prometheus');
-		expect(fitQualified(text('monitoring'), text('a-very-long-release-name'), 12)).toBe('…/a-very-lo…');
-		expect(fitQualified(null, text('api'), 5)).toBe('api  ');
+		expect(fitQualifiedName(text('payments'), text('api'), 14)).toBe('payments/api  ');
+		expect(fitQualifiedName(text('monitoring'), text('prometheus'), 16)).toBe('moni…/prometheus');
+		expect(fitQualifiedName(text('monitoring'), text('a-very-long-release-name'), 12)).toBe('…/a-very-lo…');
+		expect(fitQualifiedName(null, text('api'), 5)).toBe('api  ');
 	});
 });
 
 describe('a line that is typed', () => {
 	it('loses its start when it is longer than its room, so that the caret stays', () => {
-		const shown = plain(inputLine({
-			prompt: words('release:'), before: text('x'.repeat(60) + 'end'), after: words(''), aside: words('1 of 2'),
+		const shown = plain(renderInputLine({
+			prompt: safeLiteral('release:'), before: text('x'.repeat(60) + 'end'), after: safeLiteral(''), aside: safeLiteral('1 of 2'),
 		}, 40, glyphs));
 		expect(shown).toHaveLength(40);
 		expect(shown).toContain('end▏');
@@ -144,18 +144,18 @@ describe('a text pane', () => {
 	};
 
 	it('cuts long lines, pans over them, and marks the match', () => {
-		expect(paneLines(pane, 15, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a valu…', '▸ 漢字 and mo…']);
-		expect(plain(paneLines({...pane, left: 5, matchAt: null}, 15, 5, glyphs)[0]!)).toBe('  a value tha…');
+		expect(renderTextPane(pane, 15, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a valu…', '▸ 漢字 and mo…']);
+		expect(plain(renderTextPane({...pane, left: 5, matchAt: null}, 15, 5, glyphs)[0]!)).toBe('  a value tha…');
 	});
 
 	it('wraps long lines where that is asked for, and never draws more rows than there are', () => {
-		const rows = paneLines({...pane, wrap: true}, 15, 3, glyphs);
+		const rows = renderTextPane({...pane, wrap: true}, 15, 3, glyphs);
 		expect(rows).toHaveLength(3);
 		expect(rows.map(spec => plain(spec).trim())).toEqual(['key: a value', 'that is long', '▸ 漢字 and']);
 	});
 
 	it('marks all rows of the line under the cursor', () => {
-		const rows = paneLines({
+		const rows = renderTextPane({
 			...pane, wrap: true, matchAt: null, cursorAt: 0,
 		}, 15, 5, glyphs);
 		expect(rows.map(spec => `${spec.selected === true ? 'inverse' : 'plain'} ${plain(spec)}`)).toEqual(['inverse ▸ key: a value', 'inverse   that is long', 'plain   漢字 and', 'plain   more']);
@@ -165,19 +165,19 @@ describe('a text pane', () => {
 		const sides = {
 			...pane, lines: [text('  - spec.replicas: 2'), text('    spec.replicas: 3')], matchAt: null, cursorAt: 1, left: 8,
 		};
-		expect(paneLines(sides, 40, 5, glyphs).map(spec => plain(spec))).toEqual(['    - licas: 2', '▸   eplicas: 3']);
+		expect(renderTextPane(sides, 40, 5, glyphs).map(spec => plain(spec))).toEqual(['    - licas: 2', '▸   eplicas: 3']);
 	});
 
 	it('hangs the rows of a wrapped line below its words', () => {
-		expect(paneLines({
+		expect(renderTextPane({
 			...pane, lines: [text('  - spec.replicas: 2 or more')], wrap: true, matchAt: null,
 		}, 24, 5, glyphs).map(spec => plain(spec))).toEqual(['    - spec.replicas: 2', '      or more']);
 	});
 
 	it('puts two texts beside each other, row by row', () => {
 		const beside = {lines: [text('key: other'), text('字')], columns: 8};
-		expect(paneLines({...pane, beside, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a … │ key: ot…', '  漢字 an… │ 字']);
-		expect(paneLines({
+		expect(renderTextPane({...pane, beside, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a … │ key: ot…', '  漢字 an… │ 字']);
+		expect(renderTextPane({
 			...pane, beside, wrap: true, matchAt: null,
 		}, 22, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a   │ key:', '  value    │ other', '  that is  │ ', '  long     │ ', '  漢字 and │ 字']);
 	});

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {bind, bindingFor} from '../../../source/tui/keys/binding.ts';
-import {keyTable, type Verb} from '../../../source/tui/keys/table.ts';
+import {bind, findBinding} from '../../../source/tui/keys/binding.ts';
+import {keyTable, type KeyCommand} from '../../../source/tui/keys/table.ts';
 
-const verbs = Object.keys(keyTable) as Verb[];
+const verbs = Object.keys(keyTable) as KeyCommand[];
 
 describe('the key table', () => {
 	it('gives each key one meaning', () => {
@@ -22,8 +22,8 @@ describe('the key table', () => {
 describe('bindings', () => {
 	it('are found by the name of a key', () => {
 		const bindings = [bind('down'), bind('open', {hint: 'go', unavailable: 'nothing is there'})];
-		expect(bindingFor(bindings, 'enter')).toMatchObject({verb: 'open', hint: 'go', unavailable: 'nothing is there'});
-		expect(bindingFor(bindings, 'down')?.hint).toBeNull();
-		expect(bindingFor(bindings, 'x')).toBeNull();
+		expect(findBinding(bindings, 'enter')).toMatchObject({verb: 'open', hint: 'go', unavailable: 'nothing is there'});
+		expect(findBinding(bindings, 'down')?.hint).toBeNull();
+		expect(findBinding(bindings, 'x')).toBeNull();
 	});
 });

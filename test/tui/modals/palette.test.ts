@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {bind} from '../../../source/tui/keys/binding.ts';
-import type {Verb} from '../../../source/tui/keys/table.ts';
-import {matching} from '../../../source/tui/modals/palette.tsx';
+import type {KeyCommand} from '../../../source/tui/keys/table.ts';
+import {searchCommands} from '../../../source/tui/modals/palette.tsx';
 
 /** What the command palette finds by a few letters. */
 
@@ -12,7 +12,7 @@ const bindings = [
 	bind('rollback', {label: 'roll back: rehearse it and show the plan'}),
 ];
 
-const found = (typed: string): readonly Verb[] => matching(bindings, typed).map(({verb}) => verb);
+const found = (typed: string): readonly KeyCommand[] => searchCommands(bindings, typed).map(({verb}) => verb);
 
 describe('the command palette', () => {
 	it('has all commands in their order before anything is typed', () => {

@@ -1,6 +1,6 @@
 import type {ReleaseRow} from '../../../source/core/ledger/types.ts';
 import type {StoredObject} from '../../../source/core/object/stored-object.ts';
-import type {Releases} from '../../../source/tui/state/effect.ts';
+import type {LoadedReleaseList} from '../../../source/tui/state/effect.ts';
 
 const objectOf = (name: string): StoredObject => ({
 	driver: 'secret',
@@ -41,14 +41,14 @@ export const rowOf = (name: string): ReleaseRow => ({
 });
 
 /** What listing these rows gave. */
-export const listingOf = (rows: readonly ReleaseRow[]): Releases => ({
+export const listingOf = (rows: readonly ReleaseRow[]): LoadedReleaseList => ({
 	rows,
 	listing: {
 		objects: rows.map(({newest}) => newest.object),
 		serverTime: Date.parse('2026-11-30T02:00:00Z'),
 		serverTimeIsFloor: false,
 		narrowedTo: null,
-		unread: [],
+		readErrors: [],
 		others: 0,
 	},
 });

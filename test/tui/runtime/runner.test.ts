@@ -1,10 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import type {HelmFound} from '../../../source/core/helm/found.ts';
+import type {HelmBinary} from '../../../source/core/helm/found.ts';
 import type {RollbackOutcome} from '../../../source/core/plan/outcome.ts';
 import type {RollbackPlan} from '../../../source/core/plan/types.ts';
 import {fail, ok, type Result} from '../../../source/core/problem/problem.ts';
-import type {Steps} from '../../../source/ports/step.ts';
-import {createRunner, type UseTable} from '../../../source/tui/runtime/runner.ts';
+import type {AsyncTask} from '../../../source/ports/step.ts';
+import {createEffectRunner, type EffectHandlers} from '../../../source/tui/runtime/runner.ts';
 import type {Effect, EffectEvent} from '../../../source/tui/state/effect.ts';
 import {policyOf} from '../../build/policy.ts';
 
@@ -15,7 +15,7 @@ const gate = (): Gate => {
 	return {open: resolve, opened: promise};
 };
 
-const helm: HelmFound = {
+const helm: HelmBinary = {
 	path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true,
 };
 
@@ -28,7 +28,7 @@ A use case that gives one step of progress and ends as told.
 
 @yields Progress.
 */
-async function * working<T>(end: () => Promise<Result<T>>): Steps<T> {
+async function * working<T>(end: () => Promise<Result<T>>): AsyncTask<T> {
 	yield {
 		kind: 'progress', what: 'looking', done: 0, total: null,
 	};
@@ -66,8 +66,8 @@ const unused = (): never => {
 	throw new Error('Not part of this test');
 };
 
-const table = (changes: Partial<UseTable>): UseTable => ({
-	'find-helm': unused, 'list-releases': unused, 'check-releases': unused, 'triage-release': unused, 'read-part': unused, 'read-drift': unused, 'read-object': unused, 'read-diff': unused, 'read-acts': unused, 'list-repairs': unused, 'list-backups': unused, rehearse: unused, execute: unused, 'rehearse-group': unused, 'execute-group': unused, ...changes,
+const table = (changes: Partial<EffectHandlers>): EffectHandlers => ({
+	'find-helm': unused, 'list-releases': unused, 'check-releases': unused, 'triage-release': unused, 'read-part': unused, 'read-drift': unused, 'read-object': unused, 'read-diff': unused, 'read-acts': unused, 'list-repairs': unused, 'list-backups': unused, planAction: unused, execute: unused, 'plan-group': unused, 'execute-group': unused, ...changes,
 });
 
 const findHelm = (owner = 'a', key = 'helm'): Effect => ({
@@ -75,7 +75,7 @@ const findHelm = (owner = 'a', key = 'helm'): Effect => ({
 });
 
 const execute = (owner = 'a'): Effect => ({
-	use: 'execute', owner, key: 'run', mode: 'exclusive', input: {goal: {kind: 'rollback', to: 1, force: false}, plan, clientDead: null},
+	use: 'execute', owner, key: 'run', mode: 'exclusive', input: {actionRequest: {kind: 'rollback', to: 1, force: false}, plan, clientDead: null},
 });
 
 const told = (events: readonly EffectEvent[]): string[] => events.map(({report}) => report.kind).filter(kind => kind !== 'step');
@@ -83,7 +83,7 @@ const told = (events: readonly EffectEvent[]): string[] => events.map(({report})
 describe('reads', () => {
 	it('tell their steps and their end', async () => {
 		const events: EffectEvent[] = [];
-		const runner = createRunner(table({
+		const runner = createEffectRunner(table({
 			'find-helm': () => working(async () => ok(helm)),
 		}), (_, event) => {
 			events.push(event);
@@ -97,7 +97,7 @@ describe('reads', () => {
 		const gates = [gate(), gate()];
 		const signals: AbortSignal[] = [];
 		const events: EffectEvent[] = [];
-		const runner = createRunner(table({
+		const runner = createEffectRunner(table({
 			'find-helm'(_, signal) {
 				signals.push(signal);
 				const index = signals.length - 1;
@@ -121,10 +121,10 @@ describe('reads', () => {
 
 	it('do not touch those of another owner or key', () => {
 		const signals: AbortSignal[] = [];
-		const runner = createRunner(table({
+		const runner = createEffectRunner(table({
 			'find-helm'(_, signal) {
 				signals.push(signal);
-				return working<HelmFound>(async () => gate().opened.then(() => ok(helm)));
+				return working<HelmBinary>(async () => gate().opened.then(() => ok(helm)));
 			},
 		}), nothing);
 		runner.run(findHelm('a'));
@@ -137,8 +137,8 @@ describe('reads', () => {
 
 	it('that fail by our fault end with a problem that says so, not with the program', async () => {
 		const events: EffectEvent[] = [];
-		const runner = createRunner(table({
-			'find-helm': () => working<HelmFound>(async () => {
+		const runner = createEffectRunner(table({
+			'find-helm': () => working<HelmBinary>(async () => {
 				throw new TypeError('x is not a function');
 			}),
 		}), (_, event) => {
@@ -151,7 +151,7 @@ describe('reads', () => {
 });
 
 describe('writes', () => {
-	const writing = (opened: Promise<void>, events: EffectEvent[]) => createRunner(table({
+	const writing = (opened: Promise<void>, events: EffectEvent[]) => createEffectRunner(table({
 		execute: (_, signal) => working<RollbackOutcome>(async () => {
 			await opened;
 			return fail(signal.aborted ? 'interrupted' : 'action-failed', 'It ended.');

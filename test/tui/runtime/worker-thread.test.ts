@@ -3,11 +3,11 @@ import {MessageChannel} from 'node:worker_threads';
 import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import {openScenario} from '../../../source/composition.ts';
 import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
-import {glob} from '../../../source/core/text/glob.ts';
+import {createGlob} from '../../../source/core/text/glob.ts';
 import type {Session} from '../../../source/ports/session.ts';
-import type {UseTable} from '../../../source/tui/runtime/runner.ts';
+import type {EffectHandlers} from '../../../source/tui/runtime/runner.ts';
 import {openChannel, type RemoteFunction} from '../../../source/tui/runtime/thread-channel.ts';
-import {usesOf} from '../../../source/tui/runtime/uses.ts';
+import {createEffectHandlers} from '../../../source/tui/runtime/uses.ts';
 import {startWorker} from '../../../source/tui/runtime/worker-thread.ts';
 import {sessionOptions} from '../../build/session-options.ts';
 import {stoppedClock} from '../../contracts/stopped-clock.ts';
@@ -22,15 +22,15 @@ const openDemo = async (): Promise<Session> => {
 	}
 
 	const {session} = opened.value;
-	const protection = {...session.config.protection, also: {contexts: [], namespaces: [glob('live-*')]}};
+	const protection = {...session.config.protection, also: {contexts: [], namespaces: [createGlob('live-*')]}};
 	return {...session, config: {...session.config, protection}};
 };
 
 describe('use cases on the worker thread', () => {
 	const release = {namespace: 'shop', name: 'recommend'};
-	const open = async (useCases: UseTable) => valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal));
+	const open = async (useCases: EffectHandlers) => valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal));
 	let session: Session;
-	let worker: UseTable;
+	let worker: EffectHandlers;
 
 	beforeAll(async () => {
 		session = await openDemo();
@@ -38,7 +38,7 @@ describe('use cases on the worker thread', () => {
 	});
 
 	it('return the same results as in-process calls', async () => {
-		const read = async (useCases: UseTable) => {
+		const read = async (useCases: EffectHandlers) => {
 			const {history} = await open(useCases);
 			const drift = await valueOf(useCases['read-drift']({history, revision: null, server: false}, signal));
 			return [
@@ -49,7 +49,7 @@ describe('use cases on the worker thread', () => {
 			];
 		};
 
-		expect(await read(worker)).toEqual(await read(usesOf(await openDemo())));
+		expect(await read(worker)).toEqual(await read(createEffectHandlers(await openDemo())));
 	}, 60_000);
 
 	it('transfer each decoded record once', async () => {
@@ -60,9 +60,9 @@ describe('use cases on the worker thread', () => {
 
 	it('roll back through the services of the main thread', async () => {
 		const goal = {kind: 'rollback', to: 2, force: false} as const;
-		const plan = await valueOf(worker.rehearse({release, goal, acknowledge: [], clientDead: null}, signal));
-		await valueOf(worker.execute({goal, plan, clientDead: null}, signal));
-		const {history} = await open(usesOf(session));
+		const plan = await valueOf(worker.planAction({release, actionRequest: goal, acknowledge: [], clientDead: null}, signal));
+		await valueOf(worker.execute({actionRequest: goal, plan, clientDead: null}, signal));
+		const {history} = await open(createEffectHandlers(session));
 		expect(history.revisions.find(({revision}) => revision === 5)?.status).toBe('deployed');
 	});
 

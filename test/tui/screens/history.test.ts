@@ -1,20 +1,20 @@
 import {describe, expect, it} from 'vitest';
-import {noConfig} from '../../../source/core/config/types.ts';
+import {defaultConfig} from '../../../source/core/config/types.ts';
 import {fail, ok} from '../../../source/core/problem/problem.ts';
-import type {Act} from '../../../source/core/report/acts.ts';
+import type {AuditEntry} from '../../../source/core/report/acts.ts';
 import {triage} from '../../../source/core/runbook/triage.ts';
 import {selectHistory, type HistoryModel} from '../../../source/tui/screens/release/history/model.ts';
 import {selectRelease} from '../../../source/tui/screens/release/model.ts';
-import {chosenRevision, initialRelease, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
+import {getSelectedRevision, createReleaseState, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
-import {drawMachine, machineUse} from '../../../source/tui/state/machine.ts';
-import type {Surroundings} from '../../../source/tui/state/surroundings.ts';
+import {drawStateDiagram, inferReleaseTransitions} from '../../../source/tui/state/machine.ts';
+import type {ScreenContext} from '../../../source/tui/state/surroundings.ts';
 import {gatherFacts} from '../../../source/use-cases/gather-facts.ts';
 import {began, historyOf, type Told} from '../../core/plan/release.ts';
 
-const surroundings: Surroundings = {
-	world: 'cluster',
-	place: {
+const surroundings: ScreenContext = {
+	backend: 'cluster',
+	location: {
 		context: 'kind', server: null, namespace: 'shop', allNamespaces: true, mark: null, helmFlags: [],
 	},
 	readOnly: false,
@@ -31,9 +31,9 @@ const opened = async (...told: readonly Told[]): Promise<ReleaseState> => {
 	const history = historyOf(...told);
 	const loaded = {history, serverTime: began + 3_600_000, serverTimeIsFloor: false};
 	const facts = await gatherFacts({
-		helm: null, world: 'cluster', place: surroundings.place, ownFlags: [], staleAfter: 900, clientDead: null, config: noConfig,
+		helm: null, backend: 'cluster', location: surroundings.location, connectionFlags: [], staleAfter: 900, clientDead: null, config: defaultConfig,
 	}, loaded, new AbortController().signal);
-	const state = initialRelease({namespace: 'shop', name: 'web'}, null, 'history');
+	const state = createReleaseState({namespace: 'shop', name: 'web'}, null, 'history');
 	return updateRelease(state, {kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok({...loaded, triage: triage(facts)})}}}, surroundings).state;
 };
 
@@ -61,7 +61,7 @@ const inWords = (row: HistoryModel['rows'][number]): string => {
 };
 
 /** Something that was done from this machine, so many seconds after the first record. */
-const act = (seconds: number, changes: Partial<Act> = {}): Act => ({
+const act = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
 	began: new Date(began + (seconds * 1000)).toISOString(),
 	ended: new Date(began + (seconds * 1000) + 2000).toISOString(),
 	person: 'jo@example.test',
@@ -76,7 +76,7 @@ const act = (seconds: number, changes: Partial<Act> = {}): Act => ({
 	...changes,
 });
 
-const withActs = (state: ReleaseState, ...acts: readonly Act[]): ReleaseState => updateRelease(state, {kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: ok(acts)}}}, surroundings).state;
+const withActs = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState => updateRelease(state, {kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: ok(acts)}}}, surroundings).state;
 
 describe('the history', () => {
 	it('has what was done from this machine between the revisions, by when it ended', async () => {
@@ -117,7 +117,7 @@ describe('the history', () => {
 	});
 
 	it('asks for the journal when it is first looked at, and again with the release', async () => {
-		const state = initialRelease({namespace: 'shop', name: 'web'}, null, 'decision');
+		const state = createReleaseState({namespace: 'shop', name: 'web'}, null, 'decision');
 		const looked = updateRelease(state, {kind: 'verb', verb: 'tab-history'}, surroundings);
 		expect(looked.effects).toMatchObject([{use: 'read-acts', input: {namespace: 'shop', name: 'web'}}]);
 		expect(updateRelease(looked.state, {kind: 'verb', verb: 'tab-history'}, surroundings).effects).toEqual([]);
@@ -164,7 +164,7 @@ describe('the history', () => {
 
 describe('the state machine', () => {
 	it('marks the present state and tells the way of each revision', () => {
-		const use = machineUse(historyOf(...rolledBack));
+		const use = inferReleaseTransitions(historyOf(...rolledBack));
 		expect(use.present).toBe('deployed');
 		expect(use.paths.map(({revision, steps}) => `${revision}: ${steps.join(' ')}`)).toEqual([
 			'9: rollback pending-rollback deployed',
@@ -172,14 +172,14 @@ describe('the state machine', () => {
 			'7: upgrade pending-upgrade deployed superseded',
 			'4: upgrade pending-upgrade deployed superseded',
 		]);
-		const drawn = drawMachine(use).flat();
+		const drawn = drawStateDiagram(use).flat();
 		expect(drawn.find(({text}) => text === '[deployed]')?.tone).toBe('accent');
 		expect(drawn.find(({text}) => text === ' superseded ')?.tone).toBe('strong');
 		expect(drawn.find(({text}) => text === ' uninstalled ')?.tone).toBe('quiet');
 	});
 
 	it('has lines that meet', () => {
-		const lines = drawMachine({present: null, paths: []}).map(row => row.map(({text}) => text).join(''));
+		const lines = drawStateDiagram({present: null, paths: []}).map(row => row.map(({text}) => text).join(''));
 		const corner = lines[0]!.indexOf('┐');
 		expect([lines[1]!.indexOf('┼'), lines[2]!.indexOf('┤'), lines[3]!.indexOf('└')]).toEqual([corner, corner, corner]);
 		expect(lines[2]!.indexOf('▴')).toBe(lines[3]!.indexOf('┘'));
@@ -188,13 +188,13 @@ describe('the state machine', () => {
 	});
 
 	it('says so where a record cannot be read', () => {
-		expect(machineUse(historyOf({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'})).paths[0]?.steps).toEqual(['unreadable']);
+		expect(inferReleaseTransitions(historyOf({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'})).paths[0]?.steps).toEqual(['unreadable']);
 	});
 });
 
 describe('the tabs', () => {
 	it('say what they wait for until the records were read', () => {
-		expect(selectRelease(initialRelease({namespace: 'shop', name: 'web'}, null, 'values'), surroundings).body).toMatchObject({kind: 'said', title: 'Reading the records of web …'});
+		expect(selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), surroundings).body).toMatchObject({kind: 'said', title: 'Reading the records of web …'});
 	});
 
 	it('show the record that the cursor of the history is on', async () => {
@@ -218,8 +218,8 @@ describe('the tabs', () => {
 
 it('selects the revision named on the command line once the history has loaded', async () => {
 	const {opened: {value}, release} = await opened(...rolledBack);
-	const initial = {...initialRelease(release, null, 'history'), requestedRevision: 7};
+	const initial = {...createReleaseState(release, null, 'history'), requestedRevision: 7};
 	const {state} = updateRelease(initial, {kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok(value!)}}}, surroundings);
-	expect(chosenRevision(state)?.revision).toBe(7);
+	expect(getSelectedRevision(state)?.revision).toBe(7);
 	expect(state.requestedRevision).toBeNull();
 });

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ReleaseRow} from '../../../source/core/ledger/types.ts';
-import {judgeRow, kindOf} from '../../../source/tui/screens/releases/judge-row.ts';
-import {filtered, inOrder} from '../../../source/tui/screens/releases/state.ts';
+import {evaluateReleaseRow, categorizeRelease} from '../../../source/tui/screens/releases/judge-row.ts';
+import {filterReleaseRows, sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
 import {rowOf} from '../root/rows.ts';
 
 /** One hour after the rows were written. */
@@ -23,13 +23,13 @@ describe('what the list says of a release', () => {
 		[{status: 'deployed', faults: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]}, {kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'}],
 		[{status: 'DEPLOYED', faults: [{code: 'helm2', message: 'a record of Helm 2'}]}, {kind: 'helm2', glyph: 'unreadable', status: 'deployed'}],
 	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)('%j', (changes, expected) => {
-		expect(judgeRow(row(changes), clock)).toMatchObject(expected);
-		expect(kindOf(row(changes), clock)).toBe(judgeRow(row(changes), clock).kind);
+		expect(evaluateReleaseRow(row(changes), clock)).toMatchObject(expected);
+		expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
 	});
 
 	it('does not call a lock cut off where no time decides it', () => {
 		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
-		expect(judgeRow(pending, {...clock, nowIsFloor: true})).toMatchObject({glyph: 'attention', what: 'cut off, or still runs, last good 3'});
+		expect(evaluateReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({glyph: 'attention', what: 'cut off, or still runs, last good 3'});
 	});
 });
 
@@ -40,13 +40,13 @@ describe('the order of the list', () => {
 	const names = (rows: readonly ReleaseRow[]): string[] => rows.map(({name}) => name);
 
 	it('is the worst first, the newest first, or by name', () => {
-		expect(names(inOrder([web, old, api], 'worst first', clock))).toEqual(['api', 'old', 'web']);
-		expect(names(inOrder([old, api, web], 'newest first', clock))).toEqual(['web', 'api', 'old']);
-		expect(names(inOrder([web, old, api], 'by name', clock))).toEqual(['api', 'old', 'web']);
+		expect(names(sortReleaseRows([web, old, api], 'worst first', clock))).toEqual(['api', 'old', 'web']);
+		expect(names(sortReleaseRows([old, api, web], 'newest first', clock))).toEqual(['web', 'api', 'old']);
+		expect(names(sortReleaseRows([web, old, api], 'by name', clock))).toEqual(['api', 'old', 'web']);
 	});
 
 	it('keeps what holds every word of a filter', () => {
-		expect(names(filtered([web, old, api], 'PAYMENTS fail'))).toEqual(['api']);
-		expect(names(filtered([web, old, api], '  '))).toEqual(['web', 'old', 'api']);
+		expect(names(filterReleaseRows([web, old, api], 'PAYMENTS fail'))).toEqual(['api']);
+		expect(names(filterReleaseRows([web, old, api], '  '))).toEqual(['web', 'old', 'api']);
 	});
 });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {moveCursor, moveTop, settle} from '../../../source/tui/state/scroll.ts';
+import {moveCursor, moveScrollTop, clampListPosition} from '../../../source/tui/state/scroll.ts';
 
 describe('a list position', () => {
 	it('keeps the cursor on screen and the last page full', () => {
 		const anywhere = fc.record({cursor: fc.integer({min: -5, max: 60}), top: fc.integer({min: -5, max: 60})});
 		fc.assert(fc.property(anywhere, fc.nat(50), fc.integer({min: 1, max: 20}), (position, count, height) => {
-			const {cursor, top} = settle(position, count, height);
+			const {cursor, top} = clampListPosition(position, count, height);
 			expect(cursor).toBeGreaterThanOrEqual(0);
 			expect(cursor).toBeLessThanOrEqual(Math.max(count - 1, 0));
 			expect(top).toBeGreaterThanOrEqual(0);
@@ -32,9 +32,9 @@ describe('a list position', () => {
 
 describe('a text without a cursor', () => {
 	it('stops where its last page is full', () => {
-		expect(moveTop(0, 'page-down', 12, 5)).toBe(4);
-		expect(moveTop(4, 'page-down', 12, 5)).toBe(7);
-		expect(moveTop(0, 'down', 3, 5)).toBe(0);
-		expect(moveTop(0, 'wrap', 3, 5)).toBeNull();
+		expect(moveScrollTop(0, 'page-down', 12, 5)).toBe(4);
+		expect(moveScrollTop(4, 'page-down', 12, 5)).toBe(7);
+		expect(moveScrollTop(0, 'down', 3, 5)).toBe(0);
+		expect(moveScrollTop(0, 'wrap', 3, 5)).toBeNull();
 	});
 });

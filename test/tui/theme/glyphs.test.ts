@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import type {Shown} from '../../../source/core/text/shown.ts';
-import {drawsUnicode, glyphsFor, refusesColour} from '../../../source/tui/theme/glyphs.ts';
+import type {SafeText} from '../../../source/core/text/shown.ts';
+import {supportsUnicode, getGlyphs, isColorDisabled} from '../../../source/tui/theme/glyphs.ts';
 
-const ascii = glyphsFor(false);
+const ascii = getGlyphs(false);
 
 describe('which marks a terminal draws', () => {
 	it.each([
@@ -14,7 +14,7 @@ describe('which marks a terminal draws', () => {
 		[{LANG: 'en_US.UTF-8', TERM: 'dumb'}, false],
 		[{}, false],
 	])('%j: UTF-8 is %s', (environment, expected) => {
-		expect(drawsUnicode(environment)).toBe(expected);
+		expect(supportsUnicode(environment)).toBe(expected);
 	});
 
 	it('has words in ASCII for each status, of one width', () => {
@@ -23,16 +23,16 @@ describe('which marks a terminal draws', () => {
 	});
 
 	it('draws everything in ASCII where it must', () => {
-		expect(ascii.draw('a › b · ⟨#3fa9⟩ … 漢é' as Shown)).toBe('a > b . <#3fa9> ~ ??');
-		expect(ascii.draw('plain' as Shown)).toBe('plain');
-		expect(glyphsFor(true).draw('a › b' as Shown)).toBe('a › b');
+		expect(ascii.draw('a › b · ⟨#3fa9⟩ … 漢é' as SafeText)).toBe('a > b . <#3fa9> ~ ??');
+		expect(ascii.draw('plain' as SafeText)).toBe('plain');
+		expect(getGlyphs(true).draw('a › b' as SafeText)).toBe('a › b');
 	});
 });
 
 describe('colour', () => {
 	it('is refused by NO_COLOR unless that is empty', () => {
-		expect(refusesColour({NO_COLOR: '1'})).toBe(true);
-		expect(refusesColour({NO_COLOR: ''})).toBe(false);
-		expect(refusesColour({})).toBe(false);
+		expect(isColorDisabled({NO_COLOR: '1'})).toBe(true);
+		expect(isColorDisabled({NO_COLOR: ''})).toBe(false);
+		expect(isColorDisabled({})).toBe(false);
 	});
 });

@@ -1,20 +1,20 @@
 import {readManagedFields} from '../../../core/drift/fields/managed-fields.ts';
-import {valueAt} from '../../../core/drift/fields/steps.ts';
-import type {ManagedEntry} from '../../../core/drift/fields/types.ts';
-import {asServed} from '../../../core/drift/next/as-served.ts';
-import {isOwn} from '../../../core/drift/next/claims.ts';
-import {conflictsOf, type Conflict} from '../../../core/drift/next/conflicts.ts';
-import type {PlannedWrite, WriteContext} from '../../../core/drift/next/types.ts';
+import {lookupField} from '../../../core/drift/fields/steps.ts';
+import type {ManagedFieldsEntry} from '../../../core/drift/fields/types.ts';
+import {encodeStringData} from '../../../core/drift/next/as-served.ts';
+import {isApplyingManager} from '../../../core/drift/next/claims.ts';
+import {predictConflicts, type PredictedConflict} from '../../../core/drift/next/conflicts.ts';
+import type {PlannedApply, ApplyContext} from '../../../core/drift/next/types.ts';
 import type {FieldPath} from '../../../core/drift/path.ts';
 import {isList, isMapping} from '../../../core/record/json-kinds.ts';
-import {sameValue} from '../../../core/record/same-value.ts';
+import {isJsonEqual} from '../../../core/record/same-value.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
-import {groundOf, mappingAt, sendable} from './ground.ts';
-import {merged} from './merge.ts';
-import {fieldsOf, fieldsV1Of, isEntryOf, isHeldBy, withoutFields, type RawEntry} from './ownership.ts';
-import {unwantedPart, without} from './remove.ts';
+import {getMergeSchema, getChildMapping, stripReadOnlyFields} from './ground.ts';
+import {mergeIntoLive} from './merge.ts';
+import {getAppliedFieldPaths, encodeFieldsV1, isEntryForManager, isOwnedByAnyEntry, removeOwnedFields, type RawManagedFieldsEntry} from './ownership.ts';
+import {findMissingPathPrefix, removeFieldAtPath} from './remove.ts';
 
-export type Apply = {
+export type ServerSideApplyInput = {
 	/** Null if the resource does not exist yet. */
 	readonly live: JsonValue;
 	readonly desired: JsonValue;
@@ -27,18 +27,18 @@ export type Apply = {
 	readonly time: string;
 };
 
-type Applied = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly conflicts: readonly Conflict[]};
+type ServerSideApplyResult = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly conflicts: readonly PredictedConflict[]};
 
-export const helm = 'helm';
+export const simulatedHelmManager = 'helm';
 
-export const rawEntries = (object: JsonValue): readonly RawEntry[] => {
-	const entries = mappingAt(object, 'metadata')['managedFields'] ?? null;
+export const listRawManagedFields = (object: JsonValue): readonly RawManagedFieldsEntry[] => {
+	const entries = getChildMapping(object, 'metadata')['managedFields'] ?? null;
 	return isList(entries) ? entries.filter(isMapping) : [];
 };
 
 /** Replaces `managedFields`, omitting the key if there are no entries. */
-export const withEntries = (object: JsonValue, entries: readonly RawEntry[]): JsonValue => {
-	const {managedFields: _, ...metadata} = mappingAt(object, 'metadata');
+export const withManagedFields = (object: JsonValue, entries: readonly RawManagedFieldsEntry[]): JsonValue => {
+	const {managedFields: _, ...metadata} = getChildMapping(object, 'metadata');
 	return isMapping(object) ? {...object, metadata: {...metadata, ...entries.length > 0 && {managedFields: entries}}} : object;
 };
 
@@ -46,26 +46,26 @@ export const withEntries = (object: JsonValue, entries: readonly RawEntry[]): Js
  * Returns the fields of a Helm entry that an apply can remove. A client-side write also owns server defaults, which
  * would be restored immediately, so only its fields from the previous manifest count.
  */
-const takenAway = (entry: ManagedEntry, previous: JsonValue): readonly FieldPath[] => entry.operation === 'Apply' ? entry.paths() : entry.paths().filter(path => valueAt(previous, path) !== null);
+const getRemovableFields = (entry: ManagedFieldsEntry, previous: JsonValue): readonly FieldPath[] => entry.operation === 'Apply' ? entry.paths() : entry.paths().filter(path => lookupField(previous, path) !== null);
 
 /**
  * `stringData` fields never count as absent: the server stores them under `data`, where an apply cannot remove them.
  */
-export const isGone = (value: JsonValue, path: FieldPath): boolean => path[0] !== 'stringData' && valueAt(value, path) === null;
+export const isFieldAbsent = (value: JsonValue, path: FieldPath): boolean => path[0] !== 'stringData' && lookupField(value, path) === null;
 
 /**
  * Checks that the field existed before the write, because an entry for another API version can list fields that this
  * version lacks.
  */
-export const wentAway = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => valueAt(before, path) !== null && isGone(after, path);
+export const wasFieldRemoved = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => lookupField(before, path) !== null && isFieldAbsent(after, path);
 
 /** Removes fields that only Helm owned and that are no longer desired, outermost first. */
-const dropped = (live: JsonValue, desired: JsonValue, held: readonly FieldPath[], isShared: (path: FieldPath) => boolean): JsonValue => {
+const pruneUndesiredFields = (live: JsonValue, desired: JsonValue, ownedPaths: readonly FieldPath[], isShared: (path: FieldPath) => boolean): JsonValue => {
 	let value = live;
-	for (const path of held.toSorted((one, other) => one.length - other.length)) {
-		const part = unwantedPart(desired, path);
-		if (part !== null && !isShared(path) && !isGone(value, path)) {
-			value = without(value, path);
+	for (const path of ownedPaths.toSorted((a, b) => a.length - b.length)) {
+		const part = findMissingPathPrefix(desired, path);
+		if (part !== null && !isShared(path) && !isFieldAbsent(value, path)) {
+			value = removeFieldAtPath(value, path);
 		}
 	}
 
@@ -79,57 +79,57 @@ const dropped = (live: JsonValue, desired: JsonValue, held: readonly FieldPath[]
  * another manager's field is a conflict unless forced. Server defaults are not added. A no-op apply changes nothing,
  * not even timestamps (verified on 1.37.2).
  */
-export const applied = ({live, previous, desired: document, force, migrates, time}: Apply): Applied => {
-	const desired = sendable(document);
-	const wanted = asServed(desired);
+export const applyServerSideInMemory = ({live, previous, desired: document, force, migrates, time}: ServerSideApplyInput): ServerSideApplyResult => {
+	const desired = stripReadOnlyFields(document);
+	const normalized = encodeStringData(desired);
 	const entries = readManagedFields(live);
-	const write: PlannedWrite = {
+	const write: PlannedApply = {
 		method: 'ssa',
 		forced: force,
 		migrates,
 		previous,
 		desired,
 	};
-	const context: WriteContext = {
+	const context: ApplyContext = {
 		typed: true,
 		entries,
-		ours: helm,
+		releaseManager: simulatedHelmManager,
 		live,
 		upgrade: write,
 		rollback: null,
 	};
-	const conflicts = live === null ? [] : conflictsOf(write, context);
+	const conflicts = live === null ? [] : predictConflicts(write, context);
 	if (conflicts.length > 0 && !force) {
 		return {ok: false, conflicts};
 	}
 
-	const ground = groundOf(wanted, entries);
-	const own = entries.filter(entry => isOwn(entry, write, context));
-	const cleared = dropped(live, wanted, own.flatMap(entry => takenAway(entry, asServed(previous))), path => isHeldBy(entries.filter(entry => !own.includes(entry)), path));
-	const value = merged({
-		have: cleared,
-		want: wanted,
-		ground,
+	const schema = getMergeSchema(normalized, entries);
+	const helmEntries = entries.filter(entry => isApplyingManager(entry, write, context));
+	const pruned = pruneUndesiredFields(live, normalized, helmEntries.flatMap(entry => getRemovableFields(entry, encodeStringData(previous))), path => isOwnedByAnyEntry(entries.filter(entry => !helmEntries.includes(entry)), path));
+	const value = mergeIntoLive({
+		have: pruned,
+		want: normalized,
+		environment: schema,
 		managers: entries,
 	});
-	const fields = fieldsV1Of(fieldsOf(desired, ground, entries));
-	const before = rawEntries(live);
-	const mine = before.find(entry => isEntryOf(entry, helm, 'Apply'));
-	const others = withoutFields(
-		before.filter(entry => !isEntryOf(entry, helm, migrates ? null : 'Apply')),
-		path => conflicts.some(conflict => sameValue(conflict.path, path)) || wentAway(live, value, path),
+	const fields = encodeFieldsV1(getAppliedFieldPaths(desired, schema, entries));
+	const before = listRawManagedFields(live);
+	const helmApplyEntry = before.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Apply'));
+	const otherEntries = removeOwnedFields(
+		before.filter(entry => !isEntryForManager(entry, simulatedHelmManager, migrates ? null : 'Apply')),
+		path => conflicts.some(conflict => isJsonEqual(conflict.path, path)) || wasFieldRemoved(live, value, path),
 	);
-	if (mine !== undefined && others.length === before.length - 1 && sameValue(mine['fieldsV1'] ?? null, fields) && sameValue(withEntries(value, []), withEntries(live, []))) {
+	if (helmApplyEntry !== undefined && otherEntries.length === before.length - 1 && isJsonEqual(helmApplyEntry['fieldsV1'] ?? null, fields) && isJsonEqual(withManagedFields(value, []), withManagedFields(live, []))) {
 		return {ok: true, value: live};
 	}
 
-	const entry: RawEntry = {
-		manager: helm,
+	const entry: RawManagedFieldsEntry = {
+		manager: simulatedHelmManager,
 		operation: 'Apply',
-		apiVersion: ground.apiVersion,
+		apiVersion: schema.apiVersion,
 		time,
 		fieldsType: 'FieldsV1',
 		fieldsV1: fields,
 	};
-	return {ok: true, value: withEntries(value, [entry, ...others])};
+	return {ok: true, value: withManagedFields(value, [entry, ...otherEntries])};
 };

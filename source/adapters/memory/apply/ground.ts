@@ -1,42 +1,42 @@
-import type {ManagedEntry} from '../../../core/drift/fields/types.ts';
-import {provenLists} from '../../../core/drift/proven-lists.ts';
-import type {Ground} from '../../../core/drift/walk.ts';
-import {groupOf} from '../../../core/manifest/address.ts';
-import {textAt} from '../../../core/object/api-value.ts';
+import type {ManagedFieldsEntry} from '../../../core/drift/fields/types.ts';
+import {inferListTypes} from '../../../core/drift/proven-lists.ts';
+import type {SchemaContext} from '../../../core/drift/walk.ts';
+import {getApiGroup} from '../../../core/manifest/address.ts';
+import {getStringField} from '../../../core/object/api-value.ts';
 import {isMapping} from '../../../core/record/json-kinds.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 
 export type Mapping = Readonly<Record<string, JsonValue>>;
 
-export const mappingAt = (value: JsonValue, key: string): Mapping => {
-	const inner = isMapping(value) && Object.hasOwn(value, key) ? value[key]! : null;
-	return isMapping(inner) ? inner : {};
+export const getChildMapping = (value: JsonValue, key: string): Mapping => {
+	const child = isMapping(value) && Object.hasOwn(value, key) ? value[key]! : null;
+	return isMapping(child) ? child : {};
 };
 
-export const at = (value: Mapping, key: string): JsonValue => Object.hasOwn(value, key) ? value[key]! : null;
+export const getValueOrNull = (value: Mapping, key: string): JsonValue => Object.hasOwn(value, key) ? value[key]! : null;
 
-const serverOwn = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'deletionTimestamp', 'selfLink', 'managedFields']);
+const readOnlyMetadataKeys = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'deletionTimestamp', 'selfLink', 'managedFields']);
 
 /** Removes `status` and server-managed metadata, which an apply cannot set. */
-export const sendable = (document: JsonValue): JsonValue => {
+export const stripReadOnlyFields = (document: JsonValue): JsonValue => {
 	if (!isMapping(document)) {
 		return document;
 	}
 
 	const {status: _, ...rest} = document;
-	return {...rest, metadata: Object.fromEntries(Object.entries(mappingAt(document, 'metadata')).filter(([key]) => !serverOwn.has(key)))};
+	return {...rest, metadata: Object.fromEntries(Object.entries(getChildMapping(document, 'metadata')).filter(([key]) => !readOnlyMetadataKeys.has(key)))};
 };
 
-export type KindGround = Ground & {readonly apiVersion: string};
+export type MergeSchema = SchemaContext & {readonly apiVersion: string};
 
 /** Identifies the resource's kind for schema lookups, with the list types inferred from its `managedFields`. */
-export const groundOf = (object: JsonValue, entries: readonly ManagedEntry[]): KindGround => {
+export const getMergeSchema = (object: JsonValue, entries: readonly ManagedFieldsEntry[]): MergeSchema => {
 	const value = isMapping(object) ? object : {};
-	const apiVersion = textAt(value, 'apiVersion') ?? '';
+	const apiVersion = getStringField(value, 'apiVersion') ?? '';
 	return {
 		apiVersion,
-		group: groupOf(apiVersion),
-		kind: textAt(value, 'kind') ?? '',
-		proven: provenLists(entries),
+		group: getApiGroup(apiVersion),
+		kind: getStringField(value, 'kind') ?? '',
+		proven: inferListTypes(entries),
 	};
 };

@@ -1,105 +1,105 @@
-import type {ManagedEntry} from '../../../core/drift/fields/types.ts';
-import {noSurroundings, type FoldContext} from '../../../core/drift/fold.ts';
-import {folds} from '../../../core/drift/folds/folds.ts';
-import {matchByKeys, matchByPosition, matchByValue, type Matches} from '../../../core/drift/match-items.ts';
-import {isPiece, listFormOf} from '../../../core/drift/merge-keys.ts';
-import type {FieldPath, Segment} from '../../../core/drift/path.ts';
-import type {RawChange} from '../../../core/drift/types.ts';
+import type {ManagedFieldsEntry} from '../../../core/drift/fields/types.ts';
+import {emptyDriftClusterContext, type NormalizerContext} from '../../../core/drift/fold.ts';
+import {builtInNormalizers} from '../../../core/drift/folds/folds.ts';
+import {matchByKeys, matchByPosition, matchByValue, type ListMatchResult} from '../../../core/drift/match-items.ts';
+import {isAtomicMap, getListType} from '../../../core/drift/merge-keys.ts';
+import type {FieldPath, FieldPathSegment} from '../../../core/drift/path.ts';
+import type {FieldDifference} from '../../../core/drift/types.ts';
 import {isList, isMapping} from '../../../core/record/json-kinds.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
-import {at, type KindGround, type Mapping} from './ground.ts';
+import {getValueOrNull, type MergeSchema, type Mapping} from './ground.ts';
 
 /** The live and desired values, with the schema and field managers that determine how they merge. */
-type Merge = {
+type MergeInput = {
 	readonly have: JsonValue;
 	readonly want: JsonValue;
-	readonly ground: KindGround;
-	readonly managers: readonly ManagedEntry[];
+	readonly environment: MergeSchema;
+	readonly managers: readonly ManagedFieldsEntry[];
 };
 
 /** The current field path in both values, and whether it is inside an atomic value. */
-type Spot = {readonly path: FieldPath; readonly shape: readonly string[]; readonly isPart: boolean};
+type MergePosition = {readonly path: FieldPath; readonly shape: readonly string[]; readonly isPart: boolean};
 
-const meanings = folds.filter(({kind}) => kind === 'meaning');
+const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');
 
 /** Drops null fields, as the API server does. Null list items are kept. */
 const withoutNulls = (value: JsonValue): JsonValue => isMapping(value)
-	? Object.fromEntries(Object.entries(value).filter(([, inner]) => inner !== null).map(([key, inner]) => [key, withoutNulls(inner)]))
+	? Object.fromEntries(Object.entries(value).filter(([, child]) => child !== null).map(([key, child]) => [key, withoutNulls(child)]))
 	: (isList(value) ? value.map(item => withoutNulls(item)) : value);
 
 /**
  * Creates a recursive merge function that uses the drift normalizers to predict how the API server stores each value.
  */
-const createMerge = ({have: live, want: desired, ground, managers}: Merge) => {
-	const {group, kind, apiVersion, proven} = ground;
-	const context: Omit<FoldContext, 'storedParent' | 'liveParent' | 'shape'> = {
+const createMerger = ({have: live, want: desired, environment: schema, managers}: MergeInput) => {
+	const {group, kind, apiVersion, proven} = schema;
+	const context: Omit<NormalizerContext, 'storedParent' | 'liveParent' | 'shape'> = {
 		group,
 		apiVersion,
 		kind,
 		desired,
 		live,
 		managers,
-		ours: 'helm',
-		surroundings: noSurroundings,
+		releaseManager: 'helm',
+		clusterContext: emptyDriftClusterContext,
 	};
 
 	/**
 	 * Whether the server would keep the live value because the difference is only a default, a quantity format or an
 	 * empty mapping.
 	 */
-	const isMeant = (change: Omit<RawChange, 'path'>, {path, shape}: Spot, parents: readonly [stored: JsonValue, live: JsonValue]): boolean => meanings.some(({reason}) =>
+	const isEquivalent = (change: Omit<FieldDifference, 'path'>, {path, shape}: MergePosition, parents: readonly [stored: JsonValue, live: JsonValue]): boolean => equivalenceNormalizers.some(({reason}) =>
 		reason({...change, path}, {...context, storedParent: parents[0], liveParent: parents[1], shape}) !== null);
 
-	const below = ({path, shape, isPart}: Spot, step: Segment): Spot => ({path: [...path, step], shape: [...shape, typeof step === 'string' ? step : '[]'], isPart});
+	const descend = ({path, shape, isPart}: MergePosition, step: FieldPathSegment): MergePosition => ({path: [...path, step], shape: [...shape, typeof step === 'string' ? step : '[]'], isPart});
 
 	/** Keys that the server would fill in again after the mapping is replaced. */
-	const refilled = (have: Mapping, want: Mapping, spot: Spot): readonly string[] => Object.keys(have).filter(key => at(want, key) === null
-		&& ((Object.hasOwn(want, key) && have[key] === '') || isMeant({change: 'extra', stored: null, live: have[key]!}, below(spot, key), [want, have])));
+	const findDefaultedKeys = (have: Mapping, want: Mapping, position: MergePosition): readonly string[] => Object.keys(have).filter(key => getValueOrNull(want, key) === null
+		&& ((Object.hasOwn(want, key) && have[key] === '') || isEquivalent({change: 'extra', stored: null, live: have[key]!}, descend(position, key), [want, have])));
 
-	const mappings = (have: Mapping, want: Mapping, spot: Spot): JsonValue => {
-		const isWhole = spot.isPart || isPiece(group, kind, spot.shape);
-		const refills = new Set(refilled(have, want, spot));
+	const mergeMappings = (have: Mapping, want: Mapping, position: MergePosition): JsonValue => {
+		const isAtomic = position.isPart || isAtomicMap(group, kind, position.shape);
+		const defaultedKeys = new Set(findDefaultedKeys(have, want, position));
 		// An explicit null acts like a key omitted from an atomic mapping: the server applies its default.
-		const kept = Object.keys(have).filter(key => refills.has(key) || (!isWhole && !Object.hasOwn(want, key)));
-		const wanted = Object.keys(want).filter(key => want[key] !== null
-			&& (Object.hasOwn(have, key) || !isMeant({change: 'missing', stored: want[key]!, live: null}, below(spot, key), [want, have])));
+		const keptKeys = Object.keys(have).filter(key => defaultedKeys.has(key) || (!isAtomic && !Object.hasOwn(want, key)));
+		const desiredKeys = Object.keys(want).filter(key => want[key] !== null
+			&& (Object.hasOwn(have, key) || !isEquivalent({change: 'missing', stored: want[key]!, live: null}, descend(position, key), [want, have])));
 		return Object.fromEntries([
-			...kept.map(key => [key, have[key]!] as const),
-			...wanted.map(key => [key, merged(at(have, key), want[key]!, {...below(spot, key), isPart: isWhole}, [want, have])] as const),
+			...keptKeys.map(key => [key, have[key]!] as const),
+			...desiredKeys.map(key => [key, mergeIntoLive(getValueOrNull(have, key), want[key]!, {...descend(position, key), isPart: isAtomic}, [want, have])] as const),
 		]);
 	};
 
-	const matchesOf = (have: readonly JsonValue[], want: readonly JsonValue[], spot: Spot): Matches | null => {
-		const form = listFormOf(group, kind, spot.shape, proven);
-		return spot.isPart || form.by === 'position' ? null : (form.by === 'value' ? matchByValue(want, have) : matchByKeys(want, have, form.keys));
+	const matchListItems = (have: readonly JsonValue[], want: readonly JsonValue[], position: MergePosition): ListMatchResult | null => {
+		const form = getListType(group, kind, position.shape, proven);
+		return position.isPart || form.by === 'position' ? null : (form.by === 'value' ? matchByValue(want, have) : matchByKeys(want, have, form.keys));
 	};
 
-	const lists = (have: readonly JsonValue[], want: readonly JsonValue[], spot: Spot): JsonValue => {
-		const matches = matchesOf(have, want, spot);
-		const isWhole = matches === null;
+	const mergeLists = (have: readonly JsonValue[], want: readonly JsonValue[], position: MergePosition): JsonValue => {
+		const matches = matchListItems(have, want, position);
+		const isAtomic = matches === null;
 		return (matches ?? matchByPosition(want, have)).matches.flatMap(({stored, live: index, segment}) => {
-			const item = {...below(spot, segment), isPart: isWhole};
+			const item = {...descend(position, segment), isPart: isAtomic};
 			if (stored === null) {
-				return isWhole && !isMeant({change: 'extra', stored: null, live: have[index!]!}, item, [want, have]) ? [] : [have[index!]!];
+				return isAtomic && !isEquivalent({change: 'extra', stored: null, live: have[index!]!}, item, [want, have]) ? [] : [have[index!]!];
 			}
 
-			return [index === null ? withoutNulls(want[stored]!) : merged(have[index]!, want[stored]!, item, [want, have])];
+			return [index === null ? withoutNulls(want[stored]!) : mergeIntoLive(have[index]!, want[stored]!, item, [want, have])];
 		});
 	};
 
-	const merged = (have: JsonValue, want: JsonValue, spot: Spot, parents: readonly [JsonValue, JsonValue]): JsonValue => {
+	const mergeIntoLive = (have: JsonValue, want: JsonValue, position: MergePosition, parents: readonly [JsonValue, JsonValue]): JsonValue => {
 		if (isMapping(want) && isMapping(have)) {
-			return mappings(have, want, spot);
+			return mergeMappings(have, want, position);
 		}
 
 		if (isList(want) && isList(have)) {
-			return lists(have, want, spot);
+			return mergeLists(have, want, position);
 		}
 
-		return isMeant({change: 'changed', stored: want, live: have}, spot, parents) ? have : withoutNulls(want);
+		return isEquivalent({change: 'changed', stored: want, live: have}, position, parents) ? have : withoutNulls(want);
 	};
 
-	return merged;
+	return mergeIntoLive;
 };
 
 /**
@@ -108,6 +108,6 @@ const createMerge = ({have: live, want: desired, ground, managers}: Merge) => {
  * Mappings merge by key and lists by merge key or value, keeping extra live fields. Atomic values are replaced, except
  * for server defaults. An equivalent value keeps the server's format, so a live `100m` stays when `0.1` is desired.
  */
-export const merged = (merge: Merge): JsonValue => merge.have === null
-	? withoutNulls(merge.want)
-	: createMerge(merge)(merge.have, merge.want, {path: [], shape: [], isPart: false}, [null, null]);
+export const mergeIntoLive = (input: MergeInput): JsonValue => input.have === null
+	? withoutNulls(input.want)
+	: createMerger(input)(input.have, input.want, {path: [], shape: [], isPart: false}, [null, null]);

@@ -1,20 +1,20 @@
-import {heldPaths, readFieldsV1} from '../../../core/drift/fields/fields-v1.ts';
+import {listOwnedPaths, parseFieldsV1} from '../../../core/drift/fields/fields-v1.ts';
 import {readManagedFields} from '../../../core/drift/fields/managed-fields.ts';
-import {valueAt} from '../../../core/drift/fields/steps.ts';
-import {leavesOf} from '../../../core/drift/leaves.ts';
-import {asServed} from '../../../core/drift/next/as-served.ts';
-import {isTyped} from '../../../core/drift/next/typed.ts';
+import {lookupField} from '../../../core/drift/fields/steps.ts';
+import {walkLeafFields} from '../../../core/drift/leaves.ts';
+import {encodeStringData} from '../../../core/drift/next/as-served.ts';
+import {isInHelmScheme} from '../../../core/drift/next/typed.ts';
 import type {FieldPath} from '../../../core/drift/path.ts';
 import {isMapping} from '../../../core/record/json-kinds.ts';
-import {sameValue} from '../../../core/record/same-value.ts';
+import {isJsonEqual} from '../../../core/record/same-value.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
-import {helm, isGone, rawEntries, wentAway, withEntries} from './apply.ts';
-import {at, groundOf, sendable, type KindGround} from './ground.ts';
-import {merged} from './merge.ts';
-import {fieldsOf, fieldsV1Of, isEntryOf, withoutFields} from './ownership.ts';
-import {unwantedPart, without} from './remove.ts';
+import {simulatedHelmManager, isFieldAbsent, listRawManagedFields, wasFieldRemoved, withManagedFields} from './apply.ts';
+import {getValueOrNull, getMergeSchema, stripReadOnlyFields, type MergeSchema} from './ground.ts';
+import {mergeIntoLive} from './merge.ts';
+import {getAppliedFieldPaths, encodeFieldsV1, isEntryForManager, removeOwnedFields} from './ownership.ts';
+import {findMissingPathPrefix, removeFieldAtPath} from './remove.ts';
 
-export type Patch = {
+export type ClientSidePatchInput = {
 	/** Null if the resource does not exist yet. */
 	readonly live: JsonValue;
 	/** The resource in the previous manifest, with Helm's ownership metadata. Null if absent. */
@@ -25,20 +25,20 @@ export type Patch = {
 };
 
 /** Removes fields dropped since the previous manifest, sets the desired fields and keeps the rest. */
-const threeWay = (live: JsonValue, previous: JsonValue, wanted: JsonValue, ground: KindGround): JsonValue => {
+const applyThreeWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValue, schema: MergeSchema): JsonValue => {
 	let value = live;
-	for (const {path} of leavesOf(previous, ground)) {
-		const part = unwantedPart(wanted, path);
+	for (const {path} of walkLeafFields(previous, schema)) {
+		const part = findMissingPathPrefix(target, path);
 		// Atomic lists are replaced whole, so their items need no removal.
 		if (part !== null && typeof part.at(-1) !== 'number') {
-			value = without(value, part);
+			value = removeFieldAtPath(value, part);
 		}
 	}
 
-	return merged({
+	return mergeIntoLive({
 		have: value,
-		want: wanted,
-		ground,
+		want: target,
+		environment: schema,
 		managers: readManagedFields(live),
 	});
 };
@@ -47,27 +47,27 @@ const threeWay = (live: JsonValue, previous: JsonValue, wanted: JsonValue, groun
  * For kinds it does not know, Helm patches only the difference between the two manifests and ignores live state. Lists
  * are atomic.
  */
-const twoManifests = (live: JsonValue, previous: JsonValue, wanted: JsonValue): JsonValue => {
-	if (sameValue(previous, wanted)) {
+const applyTwoWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValue): JsonValue => {
+	if (isJsonEqual(previous, target)) {
 		return live;
 	}
 
-	if (!isMapping(wanted)) {
-		return wanted;
+	if (!isMapping(target)) {
+		return target;
 	}
 
-	const [have, before] = [isMapping(live) ? live : {}, isMapping(previous) ? previous : {}];
-	const kept = Object.entries(have).filter(([key]) => !Object.hasOwn(before, key) || Object.hasOwn(wanted, key));
-	const changed = Object.entries(wanted).filter(([key, inner]) => inner !== null && !sameValue(at(before, key), inner));
+	const [current, before] = [isMapping(live) ? live : {}, isMapping(previous) ? previous : {}];
+	const kept = Object.entries(current).filter(([key]) => !Object.hasOwn(before, key) || Object.hasOwn(target, key));
+	const changed = Object.entries(target).filter(([key, inner]) => inner !== null && !isJsonEqual(getValueOrNull(before, key), inner));
 	return {
 		...Object.fromEntries(kept),
-		...Object.fromEntries(changed.map(([key, inner]) => [key, twoManifests(at(have, key), at(before, key), inner)])),
+		...Object.fromEntries(changed.map(([key, inner]) => [key, applyTwoWayMerge(getValueOrNull(current, key), getValueOrNull(before, key), inner)])),
 	};
 };
 
-const isChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
-	const [one, other] = [valueAt(before, path), valueAt(after, path)];
-	return one === null || other === null ? one !== other : !sameValue(one.value, other.value);
+const wasFieldPatched = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
+	const [oldField, newField] = [lookupField(before, path), lookupField(after, path)];
+	return oldField === null || newField === null ? oldField !== newField : !isJsonEqual(oldField.value, newField.value);
 };
 
 /**
@@ -76,35 +76,35 @@ const isChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolea
  * Helm takes ownership of every field it changes and does not send an empty patch (verified on Helm 3.22.0). Server
  * defaults are not added. Nothing is removed from a resource that was not in the previous manifest.
  */
-export const patched = ({live, previous, desired, time}: Patch): JsonValue => {
-	const wanted = asServed(sendable(desired));
-	const ground = groundOf(wanted, readManagedFields(live));
-	const before = asServed(sendable(previous ?? (live === null ? null : desired)));
-	const value = live === null || isTyped(ground.apiVersion, ground.kind) || previous === null
-		? threeWay(live, before, wanted, ground)
-		: twoManifests(live, before, wanted);
-	if (live !== null && sameValue(value, live)) {
+export const patchClientSideInMemory = ({live, previous, desired, time}: ClientSidePatchInput): JsonValue => {
+	const target = encodeStringData(stripReadOnlyFields(desired));
+	const schema = getMergeSchema(target, readManagedFields(live));
+	const before = encodeStringData(stripReadOnlyFields(previous ?? (live === null ? null : desired)));
+	const value = live === null || isInHelmScheme(schema.apiVersion, schema.kind) || previous === null
+		? applyThreeWayMerge(live, before, target, schema)
+		: applyTwoWayMerge(live, before, target);
+	if (live !== null && isJsonEqual(value, live)) {
 		return live;
 	}
 
-	const changed = fieldsOf(wanted, ground, readManagedFields(live)).filter(path => live === null || isChanged(live, value, path));
-	const entries = rawEntries(live);
-	const mine = entries.find(entry => isEntryOf(entry, helm, 'Update'));
-	const held = heldPaths(readFieldsV1(mine?.['fieldsV1'] ?? null)).filter(path => !isGone(value, path));
-	const isTaken = new Set(changed.map(path => JSON.stringify(path)));
-	const others = withoutFields(
-		entries.filter(entry => entry !== mine),
-		path => isTaken.has(JSON.stringify(path)) || wentAway(live, value, path),
+	const changed = getAppliedFieldPaths(target, schema, readManagedFields(live)).filter(path => live === null || wasFieldPatched(live, value, path));
+	const entries = listRawManagedFields(live);
+	const helmUpdateEntry = entries.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Update'));
+	const ownedPaths = listOwnedPaths(parseFieldsV1(helmUpdateEntry?.['fieldsV1'] ?? null)).filter(path => !isFieldAbsent(value, path));
+	const changedKeys = new Set(changed.map(path => JSON.stringify(path)));
+	const otherEntries = removeOwnedFields(
+		entries.filter(entry => entry !== helmUpdateEntry),
+		path => changedKeys.has(JSON.stringify(path)) || wasFieldRemoved(live, value, path),
 	);
-	return withEntries(value, [
+	return withManagedFields(value, [
 		{
-			manager: helm,
+			manager: simulatedHelmManager,
 			operation: 'Update',
-			apiVersion: ground.apiVersion,
+			apiVersion: schema.apiVersion,
 			time,
 			fieldsType: 'FieldsV1',
-			fieldsV1: fieldsV1Of([...held, ...changed]),
+			fieldsV1: encodeFieldsV1([...ownedPaths, ...changed]),
 		},
-		...others,
+		...otherEntries,
 	]);
 };

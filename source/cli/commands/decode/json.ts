@@ -1,56 +1,56 @@
-import type {DecodedRecord, Helm2Facts, Mismatch, Release} from '../../../core/record/types.ts';
-import {words} from '../../../core/text/shown.ts';
-import {faultJson} from '../../output/fault.ts';
+import type {DecodedRecord, Helm2Metadata, RecordMismatch, Release} from '../../../core/record/types.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
+import {serializeDecodeError} from '../../output/fault.ts';
 import type {Output} from '../../output/output.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
-import {statusWord} from '../../output/status.ts';
-import {utcTime} from '../../output/time.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
+import {sanitizeReleaseStatus} from '../../output/status.ts';
+import {toUtcTimestamp} from '../../output/time.ts';
 
 /** The documented format of `decode -o json`. Every key is always present; unknown values are null. */
-export const decodeJson = (records: readonly DecodedRecord[], others: number, output: Output): ShownJson => ({
-	records: records.map(record => recordJson(record, output)),
-	others,
+export const serializeDecodedRecords = (records: readonly DecodedRecord[], otherObjectCount: number, output: Output): SafeJson => ({
+	records: records.map(record => serializeDecodedRecord(record, output)),
+	others: otherObjectCount,
 });
 
-const recordJson = ({object, driver, ok, release, layers, sizes, mismatches, fault, helm2}: DecodedRecord, output: Output): ShownJson => ({
+const serializeDecodedRecord = ({object, driver, ok, release, layers, sizes, mismatches, fault, helm2}: DecodedRecord, output: Output): SafeJson => ({
 	object: {
-		kind: object.kind === null ? null : words(object.kind),
-		namespace: nameOrNull(object.namespace, output),
-		name: nameOrNull(object.name, output),
+		kind: object.kind === null ? null : safeLiteral(object.kind),
+		namespace: sanitizeOptionalName(object.namespace, output),
+		name: sanitizeOptionalName(object.name, output),
 	},
-	driver: driver === null ? null : words(driver),
+	driver: driver === null ? null : safeLiteral(driver),
 	ok,
-	release: release === null ? helm2Json(helm2, output) : releaseJson(release, output),
-	layers: layers.map(layer => ({layer: words(layer.layer), ok: layer.ok, bytes: layer.bytes})),
+	release: release === null ? serializeHelm2Release(helm2, output) : serializeDecodedRelease(release, output),
+	layers: layers.map(layer => ({layer: safeLiteral(layer.layer), ok: layer.ok, bytes: layer.bytes})),
 	sizes: {payload: sizes.payload, json: sizes.json, parts: {...sizes.parts}},
-	mismatches: mismatches.map(mismatch => mismatchJson(mismatch, output)),
-	fault: faultJson(fault, output),
+	mismatches: mismatches.map(mismatch => serializeMismatch(mismatch, output)),
+	fault: serializeDecodeError(fault, output),
 });
 
-const releaseJson = (release: Release, output: Output): ShownJson => ({
-	name: nameOrNull(release.name, output),
-	namespace: nameOrNull(release.namespace, output),
+const serializeDecodedRelease = (release: Release, output: Output): SafeJson => ({
+	name: sanitizeOptionalName(release.name, output),
+	namespace: sanitizeOptionalName(release.namespace, output),
 	version: release.version,
-	status: statusWord(release.status, output),
-	description: textOrNull(release.description, output),
-	firstDeployed: utcTime(release.firstDeployed),
-	lastDeployed: utcTime(release.lastDeployed),
-	applyMethod: nameOrNull(release.applyMethod, output),
+	status: sanitizeReleaseStatus(release.status, output),
+	description: sanitizeOptionalText(release.description, output),
+	firstDeployed: toUtcTimestamp(release.firstDeployed),
+	lastDeployed: toUtcTimestamp(release.lastDeployed),
+	applyMethod: sanitizeOptionalName(release.applyMethod, output),
 	chart: {
-		name: nameOrNull(release.chart.name, output),
-		version: nameOrNull(release.chart.version, output),
-		appVersion: nameOrNull(release.chart.appVersion, output),
+		name: sanitizeOptionalName(release.chart.name, output),
+		version: sanitizeOptionalName(release.chart.version, output),
+		appVersion: sanitizeOptionalName(release.chart.appVersion, output),
 	},
 });
 
 /** Only the labels of a Helm 2 record are read, not its body. */
-const helm2Json = (facts: Helm2Facts | null, output: Output): ShownJson => facts === null
+const serializeHelm2Release = (facts: Helm2Metadata | null, output: Output): SafeJson => facts === null
 	? null
 	: {
-		name: nameOrNull(facts.name, output),
+		name: sanitizeOptionalName(facts.name, output),
 		namespace: null,
 		version: facts.version,
-		status: statusWord(facts.status, output),
+		status: sanitizeReleaseStatus(facts.status, output),
 		description: null,
 		firstDeployed: null,
 		lastDeployed: null,
@@ -58,13 +58,13 @@ const helm2Json = (facts: Helm2Facts | null, output: Output): ShownJson => facts
 		chart: {name: null, version: null, appVersion: null},
 	};
 
-const mismatchJson = ({field, body, label, object}: Mismatch, output: Output): ShownJson => ({
-	field: words(field),
-	body: nameOrNull(body, output),
-	label: nameOrNull(label, output),
-	object: nameOrNull(object, output),
+const serializeMismatch = ({field, body, label, object}: RecordMismatch, output: Output): SafeJson => ({
+	field: safeLiteral(field),
+	body: sanitizeOptionalName(body, output),
+	label: sanitizeOptionalName(label, output),
+	object: sanitizeOptionalName(object, output),
 });
 
-const nameOrNull = (data: string | null, {name}: Output): ShownJson => data === null ? null : name(data);
+const sanitizeOptionalName = (data: string | null, {name}: Output): SafeJson => data === null ? null : name(data);
 
-const textOrNull = (data: string | null, {text}: Output): ShownJson => data === null ? null : text(data);
+const sanitizeOptionalText = (data: string | null, {text}: Output): SafeJson => data === null ? null : text(data);

@@ -1,65 +1,65 @@
-import {redactedObject, redactedValues, type RedactedSides} from '../../../core/diff/redacted.ts';
-import type {DiffChange, ObjectDiff, RevisionDiff, Sum} from '../../../core/diff/types.ts';
-import {printPath} from '../../../core/drift/path.ts';
+import {createObjectDiffRedactor, createValuesDiffRedactor, type RedactedChange} from '../../../core/diff/redacted.ts';
+import type {DiffChange, ObjectDiff, RevisionDiff, DiffHighlight} from '../../../core/diff/types.ts';
+import {formatFieldPath} from '../../../core/drift/path.ts';
 import type {ChartIdentity} from '../../../core/record/types.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
-import {words} from '../../../core/text/shown.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseJson} from '../../output/release.ts';
-import {shownJson, type ShownJson} from '../../output/shown-json.ts';
+import {serializeReleaseReference} from '../../output/release.ts';
+import {toSafeJson, type SafeJson} from '../../output/shown-json.ts';
 
-type How = {readonly output: Output; readonly redactor: Redactor};
+type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const orNull = (text: string | null, {output}: How): ShownJson => text === null ? null : output.text(text);
+const sanitizeOptionalText = (text: string | null, {output}: RenderContext): SafeJson => text === null ? null : output.text(text);
 
-const chartJson = ({name, version, appVersion}: ChartIdentity, how: How): ShownJson => ({name: orNull(name, how), version: orNull(version, how), appVersion: orNull(appVersion, how)});
+const serializeChart = ({name, version, appVersion}: ChartIdentity, context: RenderContext): SafeJson => ({name: sanitizeOptionalText(name, context), version: sanitizeOptionalText(version, context), appVersion: sanitizeOptionalText(appVersion, context)});
 
-const changeJson = ({path, change}: DiffChange, {before, after}: RedactedSides, {output}: How): ShownJson => ({
-	path: output.text(printPath(path)),
-	change: words(change),
-	before: shownJson(before, output.text),
-	after: shownJson(after, output.text),
+const serializeDiffChange = ({path, change}: DiffChange, {before, after}: RedactedChange, {output}: RenderContext): SafeJson => ({
+	path: output.text(formatFieldPath(path)),
+	change: safeLiteral(change),
+	before: toSafeJson(before, output.text),
+	after: toSafeJson(after, output.text),
 });
 
-const sumJson = ({address, path, before, after}: Sum, how: How): ShownJson => ({
-	address: orNull(address, how),
-	path: how.output.text(printPath(path)),
-	before: shownJson(before, how.output.text),
-	after: shownJson(after, how.output.text),
+const serializeSummaryChange = ({address, path, before, after}: DiffHighlight, context: RenderContext): SafeJson => ({
+	address: sanitizeOptionalText(address, context),
+	path: context.output.text(formatFieldPath(path)),
+	before: toSafeJson(before, context.output.text),
+	after: toSafeJson(after, context.output.text),
 });
 
-const objectJson = (object: ObjectDiff, how: How): ShownJson => {
-	const sides = redactedObject(how.redactor, object);
+const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): SafeJson => {
+	const redactChange = createObjectDiffRedactor(context.redactor, object);
 	return {
-		address: orNull(object.address, how),
+		address: sanitizeOptionalText(object.address, context),
 		hook: object.hook,
-		source: orNull(object.source, how),
-		state: words(object.state),
-		why: orNull(object.why, how),
-		changes: object.changes.map(change => changeJson(change, sides(change), how)),
+		source: sanitizeOptionalText(object.source, context),
+		state: safeLiteral(object.state),
+		why: sanitizeOptionalText(object.why, context),
+		changes: object.changes.map(change => serializeDiffChange(change, redactChange(change), context)),
 		faults: object.faults.map(({side, code, message, line, column}) => ({
-			side: words(side), code: words(code), message: how.output.text(message), line, column,
+			side: safeLiteral(side), code: safeLiteral(code), message: context.output.text(message), line, column,
 		})),
 	};
 };
 
 /** The documented format of `diff -o json`. Unknown values are null, and secrets are redacted by field path. */
-export const diffJson = (diff: RevisionDiff, how: How): ShownJson => {
-	const {output, redactor} = how;
-	const valueSides = redactedValues(redactor, diff.values);
+export const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): SafeJson => {
+	const {output, redactor} = context;
+	const redactValueChange = createValuesDiffRedactor(redactor, diff.values);
 	return {
-		release: releaseJson(diff.release, output),
+		release: serializeReleaseReference(diff.release, output),
 		before: diff.before,
 		after: diff.after,
-		chart: {before: chartJson(diff.chart.before, how), after: chartJson(diff.chart.after, how)},
-		images: diff.images.map(sum => sumJson(sum, how)),
-		replicas: diff.replicas.map(sum => sumJson(sum, how)),
+		chart: {before: serializeChart(diff.chart.before, context), after: serializeChart(diff.chart.after, context)},
+		images: diff.images.map(change => serializeSummaryChange(change, context)),
+		replicas: diff.replicas.map(change => serializeSummaryChange(change, context)),
 		values: {
 			computed: diff.values.computed,
-			why: orNull(diff.values.why, how),
-			changes: diff.values.changes.map(change => changeJson(change, valueSides(change), how)),
+			why: sanitizeOptionalText(diff.values.why, context),
+			changes: diff.values.changes.map(change => serializeDiffChange(change, redactValueChange(change), context)),
 		},
-		objects: diff.objects.map(object => objectJson(object, how)),
+		objects: diff.objects.map(object => serializeResourceDiff(object, context)),
 		faults: diff.faults.map(({revision, code, message}) => ({revision, code: output.name(code), message: output.text(message)})),
 		summary: diff.summary,
 	};

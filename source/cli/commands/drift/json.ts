@@ -1,123 +1,123 @@
-import {printPath, type FieldPath} from '../../../core/drift/path.ts';
-import {redactedSides, type RedactedField} from '../../../core/drift/redacted.ts';
-import type {Blame, Change, DriftReport, Extra, Folded, ObjectDrift, Outcome, RuleUse} from '../../../core/drift/types.ts';
+import {formatFieldPath, type FieldPath} from '../../../core/drift/path.ts';
+import {createDriftRedactors, type FieldRedactor} from '../../../core/drift/redacted.ts';
+import type {FieldOwner, DriftChange, DriftReport, ExtraField, IgnoredDifference, ObjectDrift, ApplyOutcome, IgnoreRuleUsage} from '../../../core/drift/types.ts';
 import type {Health} from '../../../core/health/types.ts';
 import type {JsonValue} from '../../../core/record/types.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
-import {words} from '../../../core/text/shown.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseJson} from '../../output/release.ts';
-import {shownJson, type ShownJson} from '../../output/shown-json.ts';
+import {serializeReleaseReference} from '../../output/release.ts';
+import {toSafeJson, type SafeJson} from '../../output/shown-json.ts';
 
-type How = {readonly output: Output; readonly redactor: Redactor};
+type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
 /** The documented format of `drift -o json`. Unknown values are null, and secrets are redacted by field path. */
-export const driftJson = ({release, method, objects, summary, rulesFile, rules, unknown}: DriftReport, how: How): ShownJson => ({
-	release: releaseJson(release, how.output),
-	method: words(method),
-	objects: objects.map(object => objectJson(object, how)),
+export const serializeDriftReport = ({release, method, objects, summary, rulesFile, rules, unknown}: DriftReport, context: RenderContext): SafeJson => ({
+	release: serializeReleaseReference(release, context.output),
+	method: safeLiteral(method),
+	objects: objects.map(object => serializeResourceDrift(object, context)),
 	summary,
-	rules: rules.map(rule => ruleJson(rule, rulesFile, how)),
-	unknown: unknown.map(({what, verb}) => ({what: how.output.text(what), verb: verb === null ? null : how.output.text(verb)})),
+	rules: rules.map(rule => serializeIgnoreRuleUsage(rule, rulesFile, context)),
+	unknown: unknown.map(({what, verb}) => ({what: context.output.text(what), verb: verb === null ? null : context.output.text(verb)})),
 });
 
-const orNull = (text: string | null, {output}: Pick<How, 'output'>): ShownJson => text === null ? null : output.text(text);
+const sanitizeOptionalText = (text: string | null, {output}: Pick<RenderContext, 'output'>): SafeJson => text === null ? null : output.text(text);
 
 /**
  * The effect of a `drift.ignore` rule. `folded` counts the differences it ignored, and `idle` explains why it matched
  * none.
  */
-const ruleJson = ({number, line, paths, reason, objects, folded, idle}: RuleUse, file: string | null, how: How): ShownJson => ({
+const serializeIgnoreRuleUsage = ({number, line, paths, reason, objects, folded, idle}: IgnoreRuleUsage, file: string | null, context: RenderContext): SafeJson => ({
 	rule: number,
-	file: orNull(file, how),
+	file: sanitizeOptionalText(file, context),
 	line,
-	paths: paths.map(path => how.output.text(path)),
-	reason: orNull(reason, how),
+	paths: paths.map(path => context.output.text(path)),
+	reason: sanitizeOptionalText(reason, context),
 	objects,
 	folded,
-	idle: idle === null ? null : words(idle),
+	idle: idle === null ? null : safeLiteral(idle),
 });
 
-const objectJson = (object: ObjectDrift, how: How): ShownJson => {
-	const {output, redactor} = how;
-	const sides = redactedSides(redactor, object);
-	const through = (field: RedactedField): ValueAt => (path, raw) => shownJson(field(path, raw), output.text);
-	const values: Values = {stored: through(sides.stored), live: through(sides.live)};
+const serializeResourceDrift = (object: ObjectDrift, context: RenderContext): SafeJson => {
+	const {output, redactor} = context;
+	const sides = createDriftRedactors(redactor, object);
+	const createSerializer = (field: FieldRedactor): FieldSerializer => (path, raw) => toSafeJson(field(path, raw), output.text);
+	const serializers: FieldSerializers = {stored: createSerializer(sides.stored), live: createSerializer(sides.live)};
 	return {
 		address: output.text(object.address),
-		state: words(object.state),
-		why: orNull(object.why, how),
-		method: words(object.method),
-		changes: object.changes.map(change => changeJson(change, values, how)),
-		folded: object.folded.map(folded => foldedJson(folded, values, how)),
-		extras: object.extras.map(extra => extraJson(extra, values, how)),
+		state: safeLiteral(object.state),
+		why: sanitizeOptionalText(object.why, context),
+		method: safeLiteral(object.method),
+		changes: object.changes.map(change => serializeDriftChange(change, serializers, context)),
+		folded: object.folded.map(folded => serializeIgnoredDifference(folded, serializers, context)),
+		extras: object.extras.map(extra => serializeExtraField(extra, serializers, context)),
 		warnings: object.warnings.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
-		health: object.health === null ? null : healthJson(object.health, how),
+		health: object.health === null ? null : serializeHealth(object.health, context),
 	};
 };
 
-type ValueAt = (path: FieldPath, value: JsonValue) => ShownJson;
+type FieldSerializer = (path: FieldPath, value: JsonValue) => SafeJson;
 
-type Values = {readonly stored: ValueAt; readonly live: ValueAt};
+type FieldSerializers = {readonly stored: FieldSerializer; readonly live: FieldSerializer};
 
-const noBlame: Blame = {
-	manager: null, operation: null, subresource: null, time: null, words: null,
+const unknownFieldManager: FieldOwner = {
+	manager: null, operation: null, subresource: null, time: null, label: null,
 };
 
 /** Describes a field's manager, using the same keys in every JSON output. */
-export const blameJson = (blame: Blame | null, how: Pick<How, 'output'>): Readonly<Record<string, ShownJson>> => {
-	const {manager, operation, subresource, time, words: inWords} = blame ?? noBlame;
+export const serializeFieldManager = (blame: FieldOwner | null, context: Pick<RenderContext, 'output'>): Readonly<Record<string, SafeJson>> => {
+	const {manager, operation, subresource, time, label} = blame ?? unknownFieldManager;
 	return {
-		manager: orNull(manager, how),
-		operation: orNull(operation, how),
-		subresource: orNull(subresource, how),
-		time: orNull(time, how),
-		writer: orNull(inWords, how),
+		manager: sanitizeOptionalText(manager, context),
+		operation: sanitizeOptionalText(operation, context),
+		subresource: sanitizeOptionalText(subresource, context),
+		time: sanitizeOptionalText(time, context),
+		writer: sanitizeOptionalText(label, context),
 	};
 };
 
-const outcomeJson = ({outcome, reason}: Outcome, {output}: How): ShownJson => ({outcome: words(outcome), reason: output.text(reason)});
+const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderContext): SafeJson => ({outcome: safeLiteral(outcome), reason: output.text(reason)});
 
-const changeJson = ({path, change, stored, live, blame, next}: Change, values: Values, how: How): ShownJson => ({
-	path: how.output.text(printPath(path)),
-	change: words(change),
-	stored: values.stored(path, stored),
-	live: values.live(path, live),
-	...blameJson(blame, how),
-	next: {upgrade: outcomeJson(next.upgrade, how), rollback: outcomeJson(next.rollback, how)},
+const serializeDriftChange = ({path, change, stored, live, blame, next}: DriftChange, serializers: FieldSerializers, context: RenderContext): SafeJson => ({
+	path: context.output.text(formatFieldPath(path)),
+	change: safeLiteral(change),
+	stored: serializers.stored(path, stored),
+	live: serializers.live(path, live),
+	...serializeFieldManager(blame, context),
+	next: {upgrade: serializePrediction(next.upgrade, context), rollback: serializePrediction(next.rollback, context)},
 });
 
-const foldedJson = ({path, change, stored, live, code, reason}: Folded, values: Values, {output}: How): ShownJson => ({
-	path: output.text(printPath(path)),
+const serializeIgnoredDifference = ({path, change, stored, live, code, reason}: IgnoredDifference, serializers: FieldSerializers, {output}: RenderContext): SafeJson => ({
+	path: output.text(formatFieldPath(path)),
 	reason: output.text(reason),
 	code: output.name(code),
-	change: words(change),
-	stored: values.stored(path, stored),
-	live: values.live(path, live),
+	change: safeLiteral(change),
+	stored: serializers.stored(path, stored),
+	live: serializers.live(path, live),
 });
 
-const extraJson = ({path, live, blame}: Extra, values: Values, how: How): ShownJson => ({
-	path: how.output.text(printPath(path)),
-	live: values.live(path, live),
-	...blameJson(blame, how),
+const serializeExtraField = ({path, live, blame}: ExtraField, serializers: FieldSerializers, context: RenderContext): SafeJson => ({
+	path: context.output.text(formatFieldPath(path)),
+	live: serializers.live(path, live),
+	...serializeFieldManager(blame, context),
 });
 
-const healthJson = ({status, reason, pods, events, log}: Health, how: How): ShownJson => ({
-	status: words(status),
-	reason: orNull(reason, how),
+const serializeHealth = ({status, reason, pods, events, log}: Health, context: RenderContext): SafeJson => ({
+	status: safeLiteral(status),
+	reason: sanitizeOptionalText(reason, context),
 	pods: pods.map(pod => ({
-		name: how.output.name(pod.name),
-		phase: orNull(pod.phase, how),
+		name: context.output.name(pod.name),
+		phase: sanitizeOptionalText(pod.phase, context),
 		ready: pod.ready,
 		restarts: pod.restarts,
-		reason: orNull(pod.reason, how),
+		reason: sanitizeOptionalText(pod.reason, context),
 	})),
 	events: events.map(event => ({
-		object: how.output.text(event.object),
-		reason: how.output.text(event.reason),
-		message: how.output.text(event.message),
+		object: context.output.text(event.object),
+		reason: context.output.text(event.reason),
+		message: context.output.text(event.message),
 		count: event.count,
-		time: orNull(event.time, how),
+		time: sanitizeOptionalText(event.time, context),
 	})),
-	log: log.map(how.output.text),
+	log: log.map(context.output.text),
 });

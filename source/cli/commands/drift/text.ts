@@ -1,10 +1,10 @@
-import {tellDrift, tellSummary} from '../../../core/drift/tell.ts';
+import {formatDriftReport, formatDriftSummary} from '../../../core/drift/tell.ts';
 import type {DriftReport} from '../../../core/drift/types.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
-import {joinShown, shown, words, type Shown} from '../../../core/text/shown.ts';
+import {joinSafeText, safeText, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseWords} from '../../output/release.ts';
-import {toldLines} from '../../output/told.ts';
+import {formatReleaseReference} from '../../output/release.ts';
+import {renderStyledLines} from '../../output/told.ts';
 
 /** `all` includes ignored differences and fields added by other field managers. */
 type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
@@ -13,13 +13,13 @@ type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; r
  * Formats drift as a diff of stored (`-`) and live (`+`) values. Each field lists its manager and the effect of the
  * next upgrade or rollback.
  */
-export const driftText = (report: DriftReport, {output, redactor, all}: DriftTextOptions): Shown => {
+export const formatDriftOutput = (report: DriftReport, {output, redactor, all}: DriftTextOptions): SafeText => {
 	const {release, method, summary} = report;
-	const isFolded = !all && summary.folded + summary.extras > 0;
-	const lines = toldLines(tellDrift(report, redactor, all), output);
-	return joinShown([
-		shown`${releaseWords(release, output)}, live state vs. revision ${release.revision ?? 0} (${words(method)} method)`,
-		joinShown([output.line(tellSummary(summary)), ...(isFolded ? [words('--all shows them')] : [])], words('; ')),
-		...(lines.length === 0 ? [] : [words(''), ...lines]),
-	], words('\n'));
+	const hasHiddenDifferences = !all && summary.folded + summary.extras > 0;
+	const lines = renderStyledLines(formatDriftReport(report, redactor, all), output);
+	return joinSafeText([
+		safeText`${formatReleaseReference(release, output)}, live state vs. revision ${release.revision ?? 0} (${safeLiteral(method)} method)`,
+		joinSafeText([output.line(formatDriftSummary(summary)), ...(hasHiddenDifferences ? [safeLiteral('--all shows them')] : [])], safeLiteral('; ')),
+		...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
+	], safeLiteral('\n'));
 };

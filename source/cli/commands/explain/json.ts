@@ -1,14 +1,14 @@
 import type {ExplainFinding} from '../../../core/explain/types.ts';
-import {words} from '../../../core/text/shown.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
 
 /** The documented format of `explain -o json`. Details that are missing from the log are null. */
-export const explainJson = (findings: readonly ExplainFinding[], output: Output): ShownJson => ({findings: findings.map(finding => findingJson(finding, output))});
+export const serializeLogFindings = (findings: readonly ExplainFinding[], output: Output): SafeJson => ({findings: findings.map(finding => serializeLogFinding(finding, output))});
 
-const findingJson = ({row, confidence, alternatives, release, namespace, object, path, manager, text, line}: ExplainFinding, output: Output): ShownJson => ({
-	row: output.name(row),
-	confidence: words(confidence),
+const serializeLogFinding = ({row: ruleId, confidence, alternatives, release, namespace, object, path, manager, text, line}: ExplainFinding, output: Output): SafeJson => ({
+	row: output.name(ruleId),
+	confidence: safeLiteral(confidence),
 	alternatives: alternatives.map(output.name),
 	release: release === null ? null : output.name(release),
 	namespace: namespace === null ? null : output.name(namespace),

@@ -1,28 +1,28 @@
 import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome} from '../../../core/group/types.ts';
-import type {Problem} from '../../../core/problem/problem.ts';
+import type {AppError} from '../../../core/problem/problem.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
-import {words} from '../../../core/text/shown.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseJson} from '../../output/release.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
-import {outcomeJson} from '../helm-run/json.ts';
-import {planJson, reasonJson} from '../plan/plan-json.ts';
+import {serializeReleaseReference} from '../../output/release.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
+import {serializeActionOutcome} from '../helm-run/json.ts';
+import {serializePlan, serializeBlocker} from '../plan/plan-json.ts';
 
-type How = {readonly output: Output; readonly redactor: Redactor};
+type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const textOrNull = (text: string | null, output: Output): ShownJson => text === null ? null : output.text(text);
+const sanitizeOptionalText = (text: string | null, output: Output): SafeJson => text === null ? null : output.text(text);
 
-const memberJson = ({reference, after, named, from, to, skip, reasons, plan}: GroupMember, how: How): ShownJson => {
-	const {output} = how;
+const serializeGroupMember = ({reference, after, named, from, to, skip, reasons, plan}: GroupMember, renderContext: RenderContext): SafeJson => {
+	const {output} = renderContext;
 	return {
-		release: releaseJson(reference, output),
+		release: serializeReleaseReference(reference, output),
 		after: after.map(output.text),
 		named,
 		from,
 		to,
-		skip: textOrNull(skip, output),
-		reasons: reasons.map(reason => reasonJson(reason, output)),
-		plan: plan === null ? null : planJson(plan, how),
+		skip: sanitizeOptionalText(skip, output),
+		reasons: reasons.map(reason => serializeBlocker(reason, output)),
+		plan: plan === null ? null : serializePlan(plan, renderContext),
 	};
 };
 
@@ -30,34 +30,34 @@ const memberJson = ({reference, after, named, from, to, skip, reasons, plan}: Gr
  * The documented JSON format of a group plan. `releases` is in execution order; a skipped release has a `skip` reason
  * and a null `plan`. `confirm` and `confirmContext` are the values that confirm the plan.
  */
-export const groupJson = ({action, members, digest, verdict, confirm, context, owners, notes, unavailable, resumes}: GroupPlan, how: How): ShownJson => {
-	const {output} = how;
+export const serializeGroupPlan = ({action, members, digest, verdict, confirm, context, owners, notes, unavailable, resumes}: GroupPlan, renderContext: RenderContext): SafeJson => {
+	const {output} = renderContext;
 	return {
 		action: output.name(action),
 		digest: output.name(digest),
-		verdict: words(verdict),
+		verdict: safeLiteral(verdict),
 		confirm: output.text(confirm),
 		confirmContext: context === null ? null : output.command(context),
 		confirmOwners: owners.map(output.text),
-		unavailable: unavailable === null ? null : reasonJson(unavailable, output),
+		unavailable: unavailable === null ? null : serializeBlocker(unavailable, output),
 		resumes: resumes === null ? null : output.name(resumes),
 		notes: notes.map(output.text),
-		releases: members.map(member => memberJson(member, how)),
+		releases: members.map(member => serializeGroupMember(member, renderContext)),
 	};
 };
 
-const problemJson = ({code, message, hint}: Problem, output: Output): ShownJson => ({code: words(code), message: output.text(message), hint: textOrNull(hint, output)});
+const serializeMemberError = ({code, message, hint}: AppError, output: Output): SafeJson => ({code: safeLiteral(code), message: output.text(message), hint: sanitizeOptionalText(hint, output)});
 
-const endJson = ({state, why, problem, outcome}: MemberOutcome, {reference}: GroupMember, output: Output): ShownJson => ({
-	release: releaseJson(reference, output),
-	state: words(state),
-	why: textOrNull(why, output),
-	problem: problem === null ? null : problemJson(problem, output),
-	outcome: outcome === null ? null : outcomeJson(outcome, output),
+const serializeMemberOutcome = ({state, why, problem, outcome}: MemberOutcome, {reference}: GroupMember, output: Output): SafeJson => ({
+	release: serializeReleaseReference(reference, output),
+	state: safeLiteral(state),
+	why: sanitizeOptionalText(why, output),
+	problem: problem === null ? null : serializeMemberError(problem, output),
+	outcome: outcome === null ? null : serializeActionOutcome(outcome, output),
 });
 
 /** The result for each release, and whether the user stopped the group. */
-export const groupOutcomeJson = ({plan, members, stopping}: GroupOutcome, output: Output): ShownJson => ({
+export const serializeGroupOutcome = ({plan, members, stopping}: GroupOutcome, output: Output): SafeJson => ({
 	stopped: stopping,
-	releases: members.map((member, index) => endJson(member, plan.members[index]!, output)),
+	releases: members.map((member, index) => serializeMemberOutcome(member, plan.members[index]!, output)),
 });

@@ -1,93 +1,93 @@
 import {getAction, getGroupSupport} from '../../../actions/registry.ts';
-import {describeMemberPlan, groupFacts} from '../../../core/group/ending.ts';
-import {leftIn} from '../../../core/group/group-plan.ts';
+import {describeMemberPlan, describeGroupOutcome} from '../../../core/group/ending.ts';
+import {getRemainingMembers} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
-import {capitalised} from '../../../core/plan/capitalised.ts';
-import {shortestDigest} from '../../../core/plan/digest.ts';
-import {standingReasons} from '../../../core/plan/reasons.ts';
-import type {StopReason} from '../../../core/plan/types.ts';
+import {capitalizeSentence} from '../../../core/plan/capitalised.ts';
+import {minDigestLength} from '../../../core/plan/digest.ts';
+import {getUnacknowledgedBlockers} from '../../../core/plan/reasons.ts';
+import type {PlanBlocker} from '../../../core/plan/types.ts';
 import type {Redactor} from '../../../core/redact/redactor.ts';
-import {joinShown, repeatShown, shown, sliceShown, words, type Shown} from '../../../core/text/shown.ts';
-import {indent, wrap} from '../../../core/text/wrap.ts';
-import {paint} from '../../output/colour.ts';
+import {joinSafeText, repeatSafeText, safeText, sliceSafeText, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
+import {indentLines, wrapText} from '../../../core/text/wrap.ts';
+import {colorize} from '../../output/colour.ts';
 import type {Output} from '../../output/output.ts';
-import {cell, table} from '../../output/table.ts';
-import {planText, planWidth} from '../plan/plan-text.ts';
+import {createTableCell, formatTerminalTable} from '../../output/table.ts';
+import {formatPlanOutput, getPlanWidth} from '../plan/plan-text.ts';
 
-type How = {readonly output: Output; readonly redactor: Redactor};
+type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const newline = words('\n');
-const fourSpaces = repeatShown(words(' '), 4);
-const unknown = words('·');
+const newline = safeLiteral('\n');
+const fourSpaces = repeatSafeText(safeLiteral(' '), 4);
+const unknownMarker = safeLiteral('·');
 
-const head = [
-	{title: words('#'), align: 'right', least: null},
-	{title: words('RELEASE'), align: 'left', least: null},
-	{title: words('PLAN'), align: 'left', least: null},
-	{title: words('VERDICT'), align: 'left', least: null},
-	{title: words('AFTER'), align: 'left', least: 12},
+const groupColumns = [
+	{title: safeLiteral('#'), align: 'right', least: null},
+	{title: safeLiteral('RELEASE'), align: 'left', least: null},
+	{title: safeLiteral('PLAN'), align: 'left', least: null},
+	{title: safeLiteral('VERDICT'), align: 'left', least: null},
+	{title: safeLiteral('AFTER'), align: 'left', least: 12},
 ] as const;
 
-const verdictCell = ({skip, reasons}: GroupMember) => {
+const buildVerdictCell = ({skip, reasons}: GroupMember) => {
 	if (skip !== null) {
-		return cell(words('skipped'), 'quiet');
+		return createTableCell(safeLiteral('skipped'), 'quiet');
 	}
 
-	return standingReasons({reasons}).length > 0 ? cell(words('stop'), 'bad') : cell(words('go'), 'good');
+	return getUnacknowledgedBlockers({reasons}).length > 0 ? createTableCell(safeLiteral('stop'), 'bad') : createTableCell(safeLiteral('go'), 'good');
 };
 
-const order = async (plan: GroupPlan, output: Output): Promise<Shown> => table(head, plan.members.map((member, index) => [
-	cell(shown`${index + 1}`),
-	cell(output.text(member.release), 'strong'),
-	cell(output.line(describeMemberPlan(member, plan))),
-	verdictCell(member),
-	cell(member.after.length === 0 ? unknown : output.line(member.after.join(', '))),
+const formatExecutionOrder = async (plan: GroupPlan, output: Output): Promise<SafeText> => formatTerminalTable(groupColumns, plan.members.map((member, index) => [
+	createTableCell(safeText`${index + 1}`),
+	createTableCell(output.text(member.release), 'strong'),
+	createTableCell(output.line(describeMemberPlan(member, plan))),
+	buildVerdictCell(member),
+	createTableCell(member.after.length === 0 ? unknownMarker : output.line(member.after.join(', '))),
 ]), output);
 
-const reasonLines = ({release}: GroupMember, {code, message, object, acknowledge, acknowledged}: StopReason, output: Output): readonly Shown[] => [
-	shown`  ${output.text(release)} ${output.name(code)}${object === null ? words('') : shown`: ${output.text(object)}`}${words(acknowledged ? ' (acknowledged)' : '')}`,
-	...indent(wrap(output.text(message), planWidth(output) - 4), fourSpaces),
-	...acknowledge === null || acknowledged ? [] : [shown`    Override with --acknowledge ${output.text(release)}:${output.name(acknowledge)}`],
+const formatMemberBlocker = ({release}: GroupMember, {code, message, object, acknowledge, acknowledged}: PlanBlocker, output: Output): readonly SafeText[] => [
+	safeText`  ${output.text(release)} ${output.name(code)}${object === null ? safeLiteral('') : safeText`: ${output.text(object)}`}${safeLiteral(acknowledged ? ' (acknowledged)' : '')}`,
+	...indentLines(wrapText(output.text(message), getPlanWidth(output) - 4), fourSpaces),
+	...acknowledge === null || acknowledged ? [] : [safeText`    Override with --acknowledge ${output.text(release)}:${output.name(acknowledge)}`],
 ];
 
-const section = (title: Shown, lines: readonly Shown[]): readonly Shown[] => lines.length === 0 ? [] : [joinShown([title, ...lines], newline)];
+const formatOptionalSection = (title: SafeText, lines: readonly SafeText[]): readonly SafeText[] => lines.length === 0 ? [] : [joinSafeText([title, ...lines], newline)];
 
-const noteLines = (notes: readonly string[], output: Output): readonly Shown[] => notes.flatMap(note => indent(wrap(output.text(note), planWidth(output) - 2)));
+const formatGroupNotes = (notes: readonly string[], output: Output): readonly SafeText[] => notes.flatMap(note => indentLines(wrapText(output.text(note), getPlanWidth(output) - 2)));
 
 /**
  * Summarizes the cluster, action, release order and blockers. It is printed last so that it is visible at the
  * confirmation prompt.
  */
-const summary = async (plan: GroupPlan, output: Output): Promise<Shown> => {
+const formatGroupSummary = async (plan: GroupPlan, output: Output): Promise<SafeText> => {
 	const {action, verdict, members, digest, notes, unavailable, where, confirm} = plan;
-	const left = leftIn(plan);
-	const title = left.length === 0
-		? words('Nothing left to do')
-		: shown`${output.line(capitalised(getGroupSupport(action).verb.base))} ${output.text(confirm)}: ${words(verdict === 'go' ? 'GO' : 'STOP')}`;
-	return joinShown([
-		joinShown([
+	const remaining = getRemainingMembers(plan);
+	const title = remaining.length === 0
+		? safeLiteral('Nothing left to do')
+		: safeText`${output.line(capitalizeSentence(getGroupSupport(action).verb.base))} ${output.text(confirm)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
+	return joinSafeText([
+		joinSafeText([
 			output.command(where),
-			output.colour && left.length > 0 ? paint(title, verdict === 'go' ? 'good' : 'bad') : title,
-			shown`digest ${sliceShown(output.name(digest), 0, shortestDigest)}`,
+			output.color && remaining.length > 0 ? colorize(title, verdict === 'go' ? 'good' : 'bad') : title,
+			safeText`digest ${sliceSafeText(output.name(digest), 0, minDigestLength)}`,
 		], newline),
-		await order(plan, output),
-		...section(words('Skipped'), members.filter(({skip}) => skip !== null).flatMap(({release, skip}) => indent(wrap(shown`${output.text(release)}: ${output.text(skip!)}`, planWidth(output) - 2)))),
-		...section(words(verdict === 'go' ? 'Acknowledged' : 'Blockers'), left.flatMap(member => member.reasons.flatMap(reason => reasonLines(member, reason, output)))),
-		...section(words('Note'), noteLines(notes, output)),
-		...unavailable === null ? [] : [joinShown(wrap(output.text(unavailable.message), planWidth(output)), newline)],
-	], words('\n\n'));
+		await formatExecutionOrder(plan, output),
+		...formatOptionalSection(safeLiteral('Skipped'), members.filter(({skip}) => skip !== null).flatMap(({release, skip}) => indentLines(wrapText(safeText`${output.text(release)}: ${output.text(skip!)}`, getPlanWidth(output) - 2)))),
+		...formatOptionalSection(safeLiteral(verdict === 'go' ? 'Acknowledged' : 'Blockers'), remaining.flatMap(member => member.reasons.flatMap(reason => formatMemberBlocker(member, reason, output)))),
+		...formatOptionalSection(safeLiteral('Note'), formatGroupNotes(notes, output)),
+		...unavailable === null ? [] : [joinSafeText(wrapText(output.text(unavailable.message), getPlanWidth(output)), newline)],
+	], safeLiteral('\n\n'));
 };
 
 /** Formats each release's full plan in execution order, followed by the group summary. */
-export const groupText = async (plan: GroupPlan, {output, redactor}: How): Promise<Shown> => {
-	const left = leftIn(plan);
-	return joinShown([
-		...left.flatMap((member, index) => member.plan === null
+export const formatGroupPlan = async (plan: GroupPlan, {output, redactor}: RenderContext): Promise<SafeText> => {
+	const remaining = getRemainingMembers(plan);
+	return joinSafeText([
+		...remaining.flatMap((member, index) => member.plan === null
 			? []
-			: [shown`-- ${index + 1} of ${left.length}: ${output.text(member.release)} --\n${planText(member.plan, getAction(plan.action).describePlan(member.plan).title, {output, redactor})}`]),
-		await summary(plan, output),
-	], words('\n\n'));
+			: [safeText`-- ${index + 1} of ${remaining.length}: ${output.text(member.release)} --\n${formatPlanOutput(member.plan, getAction(plan.action).describePlan(member.plan).title, {output, redactor})}`]),
+		await formatGroupSummary(plan, output),
+	], safeLiteral('\n\n'));
 };
 
 /** Formats one result line per release. */
-export const outcomeText = (outcome: GroupOutcome, output: Output): Shown => joinShown(groupFacts(outcome).flatMap(fact => wrap(output.line(fact), planWidth(output))), newline);
+export const formatGroupOutcome = (outcome: GroupOutcome, output: Output): SafeText => joinSafeText(describeGroupOutcome(outcome).flatMap(fact => wrapText(output.line(fact), getPlanWidth(output))), newline);

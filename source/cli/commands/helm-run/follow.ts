@@ -2,16 +2,16 @@ import {describeWatch, type ActionOutcome} from '../../../actions/action.ts';
 import {describeHelmRun} from '../../../actions/registry.ts';
 import type {Plan} from '../../../core/plan/types.ts';
 import type {Result} from '../../../core/problem/problem.ts';
-import {shown, words} from '../../../core/text/shown.ts';
-import type {Step, Steps} from '../../../ports/step.ts';
-import type {Context} from '../../command.ts';
-import {historiesText} from '../plan/histories.ts';
+import {safeText, safeLiteral} from '../../../core/text/shown.ts';
+import type {TaskUpdate, AsyncTask} from '../../../ports/step.ts';
+import type {CommandContext} from '../../command.ts';
+import {formatHistoryBeforeAndAfter} from '../plan/histories.ts';
 
 /** `last` is the most recent partial outcome, which is available even if the run failed. */
-type Executed = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
+type ActionRunResult = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
 
 /** Forwards progress steps and passes each partial outcome to `onOutcome`. */
-async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutcome) => Promise<void>): Steps<ActionOutcome> {
+async function * observeActionSteps(steps: AsyncTask<ActionOutcome>, onOutcome: (outcome: ActionOutcome) => Promise<void>): AsyncTask<ActionOutcome> {
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
@@ -19,10 +19,10 @@ async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutco
 		}
 
 		if (step.value.kind === 'partial') {
-			await seen(step.value.value);
-			const waiting = progressOf(step.value.value);
-			if (waiting !== null) {
-				yield waiting;
+			await onOutcome(step.value.value);
+			const progress = getActionProgress(step.value.value);
+			if (progress !== null) {
+				yield progress;
 			}
 
 			continue;
@@ -33,7 +33,7 @@ async function * tapped(steps: Steps<ActionOutcome>, seen: (outcome: ActionOutco
 }
 
 /** Keeps a progress indicator visible, because Helm can be silent for minutes. */
-const progressOf = ({phase, plan, watch}: ActionOutcome): Step<never> | null => {
+const getActionProgress = ({phase, plan, watch}: ActionOutcome): TaskUpdate<never> | null => {
 	if (phase === 'run') {
 		return {kind: 'progress', what: describeHelmRun(plan).progress, done: 0, total: null};
 	}
@@ -48,55 +48,55 @@ const progressOf = ({phase, plan, watch}: ActionOutcome): Step<never> | null => 
  * interrupt it.
  * Without a terminal, Helm is allowed to finish. A second Ctrl-C exits and leaves Helm running.
  */
-const whileHelmRuns = async ({ask, output}: Context, plan: Plan, ended: AbortSignal): Promise<boolean> => {
-	output.remark(shown`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`);
-	const answer = await ask(words('Type interrupt to interrupt Helm, or press Enter to keep waiting. Ctrl-C again exits and leaves Helm running:'), ended);
+const confirmHelmInterrupt = async ({ask, output}: CommandContext, plan: Plan, ended: AbortSignal): Promise<boolean> => {
+	output.remark(safeText`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`);
+	const answer = await ask(safeLiteral('Type interrupt to interrupt Helm, or press Enter to keep waiting. Ctrl-C again exits and leaves Helm running:'), ended);
 	if (answer?.trim() === 'interrupt') {
 		return true;
 	}
 
 	if (!ended.aborted) {
-		output.remark(words('Waiting for Helm to finish.'));
+		output.remark(safeLiteral('Waiting for Helm to finish.'));
 	}
 
 	return false;
 };
 
 /** Runs a plan while streaming Helm's output, and handles Ctrl-C. */
-export const followRun = async (context: Context, run: (signal: AbortSignal) => Steps<ActionOutcome>): Promise<Executed> => {
+export const runActionWithProgress = async (context: CommandContext, run: (signal: AbortSignal) => AsyncTask<ActionOutcome>): Promise<ActionRunResult> => {
 	const {output, format, signal} = context;
 	const interruption = new AbortController();
 	const helmEnded = new AbortController();
 	let last = null as ActionOutcome | null;
-	let printed = 0;
-	let isTold = false;
-	const seen = async (outcome: ActionOutcome): Promise<void> => {
+	let printedLineCount = 0;
+	let hasPrintedHistory = false;
+	const onOutcome = async (outcome: ActionOutcome): Promise<void> => {
 		last = outcome;
 		if (outcome.phase !== 'backup' && outcome.phase !== 'run') {
 			helmEnded.abort();
 		}
 
 		if (format !== 'json' && 'output' in outcome) {
-			const fresh = outcome.output.total - printed;
-			printed = outcome.output.total;
-			for (const line of fresh > 0 ? outcome.output.lines.slice(-fresh) : []) {
-				output.print(shown`helm | ${output.text(line)}`);
+			const newLineCount = outcome.output.total - printedLineCount;
+			printedLineCount = outcome.output.total;
+			for (const line of newLineCount > 0 ? outcome.output.lines.slice(-newLineCount) : []) {
+				output.print(safeText`helm | ${output.text(line)}`);
 			}
 
-			if (outcome.after !== null && !isTold) {
-				isTold = true;
-				const histories = await historiesText(outcome, output);
+			if (outcome.after !== null && !hasPrintedHistory) {
+				hasPrintedHistory = true;
+				const histories = await formatHistoryBeforeAndAfter(outcome, output);
 				output.print(histories);
 			}
 		}
 
 		if (outcome.phase === 'watch' && outcome.watch?.passed === 0) {
-			output.remark(shown`${output.line(describeWatch(outcome))} Watching for ${outcome.watch.total}s; Ctrl-C or --watch-for 0 skips this.`);
+			output.remark(safeText`${output.line(describeWatch(outcome))} Watching for ${outcome.watch.total}s; Ctrl-C or --watch-for 0 skips this.`);
 		}
 	};
 
 	const onAbort = async (): Promise<void> => {
-		if (last?.phase !== 'run' || await whileHelmRuns(context, last.plan, helmEnded.signal)) {
+		if (last?.phase !== 'run' || await confirmHelmInterrupt(context, last.plan, helmEnded.signal)) {
 			interruption.abort();
 		}
 	};
@@ -110,12 +110,12 @@ export const followRun = async (context: Context, run: (signal: AbortSignal) => 
 		interruption.abort();
 	}
 
-	const result = await output.drain(tapped(run(interruption.signal), seen));
+	const result = await output.drain(observeActionSteps(run(interruption.signal), onOutcome));
 	helmEnded.abort();
 	signal.removeEventListener('abort', listener);
 	const outcome = result.ok ? result.value : last;
 	if (format !== 'json' && outcome !== null && outcome.after !== null && outcome.plan.steps.some(({patch}) => patch?.subject === 'record')) {
-		output.print(await historiesText(outcome, output));
+		output.print(await formatHistoryBeforeAndAfter(outcome, output));
 	}
 
 	return {result, last: outcome};

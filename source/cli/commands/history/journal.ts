@@ -1,40 +1,40 @@
 import type {JournalEntry} from '../../../core/journal/journal-text.ts';
-import {actEnd, actsOf} from '../../../core/report/acts.ts';
-import {joinShown, words, type Shown} from '../../../core/text/shown.ts';
+import {formatAuditResult, buildAuditEntries} from '../../../core/report/acts.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
-import {cell, table} from '../../output/table.ts';
-import {utcTime} from '../../output/time.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
+import {createTableCell, formatTerminalTable} from '../../output/table.ts';
+import {toUtcTimestamp} from '../../output/time.ts';
 
-const unknown = words('·');
+const unknownMarker = safeLiteral('·');
 
-const head = [
-	{title: words('RUN BY HELM-TRIAGE'), align: 'left', least: null},
-	{title: words('USER'), align: 'left', least: 6},
-	{title: words('ACTION'), align: 'left', least: null},
-	{title: words('RESULT'), align: 'left', least: 10},
-	{title: words('BACKUP'), align: 'left', least: null},
+const journalColumns = [
+	{title: safeLiteral('RUN BY HELM-TRIAGE'), align: 'left', least: null},
+	{title: safeLiteral('USER'), align: 'left', least: 6},
+	{title: safeLiteral('ACTION'), align: 'left', least: null},
+	{title: safeLiteral('RESULT'), align: 'left', least: 10},
+	{title: safeLiteral('BACKUP'), align: 'left', least: null},
 ] as const;
 
 /**
  * Formats a table of the actions that helm-triage ran on the release from this machine, newest first. Returns no lines
  * if there are none.
  */
-export const journalText = async (entries: readonly JournalEntry[], output: Output): Promise<readonly Shown[]> => {
-	const acts = actsOf(entries).toReversed();
-	return acts.length === 0
+export const formatJournalTable = async (entries: readonly JournalEntry[], output: Output): Promise<readonly SafeText[]> => {
+	const auditEntries = buildAuditEntries(entries).toReversed();
+	return auditEntries.length === 0
 		? []
-		: [await table(head, acts.map(act => [
-			cell(utcTime(act.began) ?? unknown),
-			cell(act.person === null ? unknown : output.line(act.person)),
-			cell(output.line(act.action)),
-			cell(output.line(actEnd(act))),
-			cell(act.backupId === null ? unknown : output.command(act.backupId)),
+		: [await formatTerminalTable(journalColumns, auditEntries.map(entry => [
+			createTableCell(toUtcTimestamp(entry.began) ?? unknownMarker),
+			createTableCell(entry.person === null ? unknownMarker : output.line(entry.person)),
+			createTableCell(output.line(entry.action)),
+			createTableCell(output.line(formatAuditResult(entry))),
+			createTableCell(entry.backupId === null ? unknownMarker : output.command(entry.backupId)),
 		]), output)];
 };
 
 /** Keeps the journal's order, oldest first. */
-export const journalJson = (entries: readonly JournalEntry[], output: Output): ShownJson => entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
+export const serializeJournalEntries = (entries: readonly JournalEntry[], output: Output): SafeJson => entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
 	time: output.text(time),
 	person: person === null ? null : output.text(person),
 	action: output.text(action),
@@ -45,4 +45,4 @@ export const journalJson = (entries: readonly JournalEntry[], output: Output): S
 	details: details.map(detail => output.text(detail)),
 }));
 
-export const paragraphs = (texts: readonly Shown[]): Shown => joinShown(texts, words('\n\n'));
+export const joinParagraphs = (texts: readonly SafeText[]): SafeText => joinSafeText(texts, safeLiteral('\n\n'));

@@ -1,94 +1,94 @@
 import type {Anomaly, History, Lock, Revision} from '../../../core/ledger/types.ts';
-import {joinShown, shown, shownNumber, words, type Shown} from '../../../core/text/shown.ts';
-import {ago, duration} from '../../../core/text/times.ts';
-import {faultCell} from '../../output/fault.ts';
+import {joinSafeText, safeText, formatSafeNumber, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
+import {formatAge, formatDuration} from '../../../core/text/times.ts';
+import {formatDecodeErrorCell} from '../../output/fault.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseWords} from '../../output/release.ts';
-import {statusTone, statusWord} from '../../output/status.ts';
-import {cell, table, type Cell} from '../../output/table.ts';
-import {utcTime} from '../../output/time.ts';
-import {chartName} from './json.ts';
+import {formatReleaseReference} from '../../output/release.ts';
+import {getStatusTone, sanitizeReleaseStatus} from '../../output/status.ts';
+import {createTableCell, formatTerminalTable, type Cell} from '../../output/table.ts';
+import {toUtcTimestamp} from '../../output/time.ts';
+import {formatChartWithVersion} from './json.ts';
 
-const unknown = words('·');
+const unknownMarker = safeLiteral('·');
 
-const head = [
-	{title: words('REV'), align: 'right', least: null},
-	{title: words('STATUS'), align: 'left', least: null},
-	{title: words('CREATED'), align: 'left', least: null},
-	{title: words('TOOK'), align: 'right', least: null},
-	{title: words('CHART'), align: 'left', least: 10},
-	{title: words('APP VERSION'), align: 'left', least: 8},
-	{title: words('WRITER'), align: 'left', least: 4},
-	{title: words('DESCRIPTION'), align: 'left', least: 20},
+const historyColumns = [
+	{title: safeLiteral('REV'), align: 'right', least: null},
+	{title: safeLiteral('STATUS'), align: 'left', least: null},
+	{title: safeLiteral('CREATED'), align: 'left', least: null},
+	{title: safeLiteral('TOOK'), align: 'right', least: null},
+	{title: safeLiteral('CHART'), align: 'left', least: 10},
+	{title: safeLiteral('APP VERSION'), align: 'left', least: 8},
+	{title: safeLiteral('WRITER'), align: 'left', least: 4},
+	{title: safeLiteral('DESCRIPTION'), align: 'left', least: 20},
 ] as const;
 
 /**
  * Formats the revision table, newest first, followed by Helm's view of the release, the lock and any inconsistencies.
  */
-export const historyText = async (history: History, lock: Lock | null, {today, output}: {readonly today: number; readonly output: Output}): Promise<Shown> => {
-	const rows = history.revisions.map(revision => rowOf(revision, today, output));
-	return joinShown([
-		await table(head, rows, output),
-		joinShown([believed(history, output), ...lockLines(lock, output), ...history.anomalies.map(anomaly => anomalyLine(anomaly, output))], words('\n')),
-	], words('\n\n'));
+export const formatHistoryOutput = async (history: History, lock: Lock | null, {localNow: nowMs, output}: {readonly localNow: number; readonly output: Output}): Promise<SafeText> => {
+	const rows = history.revisions.map(revision => buildRevisionRow(revision, nowMs, output));
+	return joinSafeText([
+		await formatTerminalTable(historyColumns, rows, output),
+		joinSafeText([formatHelmView(history, output), ...formatLockLines(lock, output), ...history.anomalies.map(anomaly => formatAnomaly(anomaly, output))], safeLiteral('\n')),
+	], safeLiteral('\n\n'));
 };
 
-const rowOf = (revision: Revision, today: number, output: Output): readonly Cell[] => {
-	const created = utcTime(revision.created);
-	const chart = chartName(revision);
+const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): readonly Cell[] => {
+	const created = toUtcTimestamp(revision.created);
+	const chart = formatChartWithVersion(revision);
 	return [
-		cell(revision.revision === null ? unknown : shownNumber(revision.revision), 'strong'),
-		cell(statusWord(revision.status, output) ?? unknown, statusTone(revision.status)),
-		cell(created === null ? unknown : (output.isTerminal ? ago(Date.parse(created), today) : created)),
-		cell(duration(revision.took)),
-		cell(chart === null ? unknown : output.line(chart)),
-		cell(revision.appVersion === null ? unknown : output.line(revision.appVersion)),
-		cell(revision.writer === null ? unknown : output.line(revision.writer)),
-		descriptionOf(revision, output),
+		createTableCell(revision.revision === null ? unknownMarker : formatSafeNumber(revision.revision), 'strong'),
+		createTableCell(sanitizeReleaseStatus(revision.status, output) ?? unknownMarker, getStatusTone(revision.status)),
+		createTableCell(created === null ? unknownMarker : (output.isTerminal ? formatAge(Date.parse(created), nowMs) : created)),
+		createTableCell(formatDuration(revision.took)),
+		createTableCell(chart === null ? unknownMarker : output.line(chart)),
+		createTableCell(revision.appVersion === null ? unknownMarker : output.line(revision.appVersion)),
+		createTableCell(revision.writer === null ? unknownMarker : output.line(revision.writer)),
+		buildDescriptionCell(revision, output),
 	];
 };
 
-const descriptionOf = ({fault, scar, description}: Revision, {line}: Output): Cell => {
+const buildDescriptionCell = ({fault, scar: abandoned, description}: Revision, {line}: Output): Cell => {
 	if (fault !== null) {
-		return cell(shown`unreadable: ${faultCell(fault)}`, 'bad');
+		return createTableCell(safeText`unreadable: ${formatDecodeErrorCell(fault)}`, 'bad');
 	}
 
-	const text = description === null ? unknown : line(description);
-	return scar === null ? cell(text) : cell(shown`interrupted, unlocked by revision ${scar.releasedBy} (${text})`, 'quiet');
+	const text = description === null ? unknownMarker : line(description);
+	return abandoned === null ? createTableCell(text) : createTableCell(safeText`interrupted, unlocked by revision ${abandoned.releasedBy} (${text})`, 'quiet');
 };
 
-const believed = ({release, believed: {last, deployed}}: History, output: Output): Shown => {
-	const name = releaseWords(release, output);
+const formatHelmView = ({release, believed: {last, deployed}}: History, output: Output): SafeText => {
+	const name = formatReleaseReference(release, output);
 
 	if (last === null) {
-		return shown`Helm cannot read any revision of ${name}.`;
+		return safeText`Helm cannot read any revision of ${name}.`;
 	}
 
 	return deployed === null
-		? shown`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
-		: shown`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`;
+		? safeText`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
+		: safeText`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`;
 };
 
-const verdicts: Readonly<Record<Lock['verdict'], Shown>> = {
-	held: words('held'),
-	stale: words('stale'),
-	'final-write-lost': words('final write lost'),
-	'cannot-tell': words('may be active or stale'),
-	none: words('none'),
+const lockVerdictLabels: Readonly<Record<Lock['verdict'], SafeText>> = {
+	held: safeLiteral('held'),
+	stale: safeLiteral('stale'),
+	'final-write-lost': safeLiteral('final write lost'),
+	'cannot-tell': safeLiteral('may be active or stale'),
+	none: safeLiteral('none'),
 };
 
-const lockLines = (lock: Lock | null, {text}: Output): readonly Shown[] => {
+const formatLockLines = (lock: Lock | null, {text}: Output): readonly SafeText[] => {
 	if (lock === null || lock.verdict === 'none') {
 		return [];
 	}
 
-	const since = utcTime(lock.since);
+	const since = toUtcTimestamp(lock.since);
 	return [
 		since === null
-			? shown`Locked by revision ${lock.revision}: ${verdicts[lock.verdict]}.`
-			: shown`Locked by revision ${lock.revision} since ${since}: ${verdicts[lock.verdict]}.`,
-		...lock.reasons.map(reason => shown`  ${text(reason)}`),
+			? safeText`Locked by revision ${lock.revision}: ${lockVerdictLabels[lock.verdict]}.`
+			: safeText`Locked by revision ${lock.revision} since ${since}: ${lockVerdictLabels[lock.verdict]}.`,
+		...lock.reasons.map(reason => safeText`  ${text(reason)}`),
 	];
 };
 
-const anomalyLine = ({code, message}: Anomaly, {text}: Output): Shown => shown`${words(code)}: ${text(message)}`;
+const formatAnomaly = ({code, message}: Anomaly, {text}: Output): SafeText => safeText`${safeLiteral(code)}: ${text(message)}`;

@@ -1,32 +1,32 @@
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
-import {span} from '../../../core/text/times.ts';
+import {formatShortDuration} from '../../../core/text/times.ts';
 
-/** The cluster's time in epoch milliseconds, or null if unknown. With `isFloor`, it is only a lower bound. */
-export type Now = {readonly time: number | null; readonly isFloor: boolean};
+/** The cluster's time in epoch milliseconds, or null if unknown. With `isLowerBound`, it is only a lower bound. */
+export type ClusterTime = {readonly time: number | null; readonly isFloor: boolean};
 
 /**
  * Formats an age such as ` 41m`. For file input the age is only a lower bound, and is omitted if it is under a minute.
  */
-const standing = (created: string | null, {time, isFloor}: Now): string => {
+const formatAgeSuffix = (created: string | null, {time, isFloor: isLowerBound}: ClusterTime): string => {
 	if (created === null || time === null) {
 		return '';
 	}
 
 	const seconds = (time - Date.parse(created)) / 1000;
-	return isFloor ? (seconds < 60 ? '' : ` at least ${span(seconds)}`) : ` ${span(seconds)}`;
+	return isLowerBound ? (seconds < 60 ? '' : ` at least ${formatShortDuration(seconds)}`) : ` ${formatShortDuration(seconds)}`;
 };
 
 /**
  * Summarizes a release for the list: its decode errors, lock age or last good revision.
  * It makes no claims that would require decoding more records or reading live resources.
  */
-export const whatIsUp = ({status, faults, created, lastGood}: ReleaseRow, now: Now): string => {
+export const summarizeReleaseRow = ({status, faults, created, lastGood}: ReleaseRow, now: ClusterTime): string => {
 	if (faults.length > 0) {
 		return faults.map(({message}) => message).join('; ');
 	}
 
-	const age = standing(created, now);
-	const back = lastGood === null ? 'no earlier good revision' : `last good rev ${lastGood}`;
+	const age = formatAgeSuffix(created, now);
+	const rollbackHint = lastGood === null ? 'no earlier good revision' : `last good rev ${lastGood}`;
 
 	switch (status) {
 		case 'pending-install': {
@@ -35,11 +35,11 @@ export const whatIsUp = ({status, faults, created, lastGood}: ReleaseRow, now: N
 
 		case 'pending-upgrade':
 		case 'pending-rollback': {
-			return `locked${age}, ${back}`;
+			return `locked${age}, ${rollbackHint}`;
 		}
 
 		case 'failed': {
-			return back;
+			return rollbackHint;
 		}
 
 		case 'uninstalling': {

@@ -1,23 +1,23 @@
-import type {Report, ReportedAct, ReportedRevision} from '../../../core/report/report.ts';
-import type {Seen} from '../../../core/report/seen.ts';
-import {words} from '../../../core/text/shown.ts';
+import type {IncidentReport, ReportedAction, ReportedRevision} from '../../../core/report/report.ts';
+import type {SavedDiagnosis} from '../../../core/report/seen.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseJson} from '../../output/release.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
-import {utcTime} from '../../output/time.ts';
+import {serializeReleaseReference} from '../../output/release.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
+import {toUtcTimestamp} from '../../output/time.ts';
 
-const revisionJson = ({revision, status, description, fault}: ReportedRevision, {text}: Output): ShownJson => ({
+const serializeReportedRevision = ({revision, status, description, fault}: ReportedRevision, {text}: Output): SafeJson => ({
 	revision,
 	status: status === null ? null : text(status),
 	description: description === null ? null : text(description),
 	fault: fault === null ? null : text(fault),
 });
 
-const seenJson = ({time, verdict, findings, recommended, target}: Seen, output: Output): ShownJson => ({
-	time: utcTime(time),
+const serializeDiagnosis = ({time, verdict, findings, recommended, target}: SavedDiagnosis, output: Output): SafeJson => ({
+	time: toUtcTimestamp(time),
 	verdict: output.text(verdict),
-	findings: findings.map(({row, severity, confidence, title, meaning, evidence}) => ({
-		row: output.name(row),
+	findings: findings.map(({row: ruleId, severity, confidence, title, meaning, evidence}) => ({
+		row: output.name(ruleId),
 		severity: output.text(severity),
 		confidence: output.text(confidence),
 		title: output.text(title),
@@ -34,29 +34,29 @@ const seenJson = ({time, verdict, findings, recommended, target}: Seen, output: 
 	target: {revision: target.revision, why: output.text(target.why), passedOver: target.passedOver.map(({revision, why}) => ({revision, why: output.text(why)}))},
 });
 
-const actJson = (act: ReportedAct, output: Output): ShownJson => {
-	const orNull = (text: string | null): ShownJson => text === null ? null : output.text(text);
+const serializeAuditEntry = (entry: ReportedAction, output: Output): SafeJson => {
+	const sanitizeOptional = (text: string | null): SafeJson => text === null ? null : output.text(text);
 	return {
-		began: utcTime(act.began),
-		ended: utcTime(act.ended),
-		person: orNull(act.person),
-		action: output.text(act.action),
-		about: orNull(act.about),
-		clientDead: orNull(act.clientDead),
-		digest: act.digest === null ? null : output.name(act.digest),
-		result: orNull(act.result),
-		why: orNull(act.why),
-		details: (act.details ?? []).map(detail => output.text(detail)),
-		backup: act.backupId === null ? null : output.command(act.backupId),
-		commands: act.commands.map(output.command),
-		steps: act.steps.map(({time, step, result, reason}) => ({
-			time: utcTime(time),
+		began: toUtcTimestamp(entry.began),
+		ended: toUtcTimestamp(entry.ended),
+		person: sanitizeOptional(entry.person),
+		action: output.text(entry.action),
+		about: sanitizeOptional(entry.about),
+		clientDead: sanitizeOptional(entry.clientDead),
+		digest: entry.digest === null ? null : output.name(entry.digest),
+		result: sanitizeOptional(entry.result),
+		why: sanitizeOptional(entry.why),
+		details: (entry.details ?? []).map(detail => output.text(detail)),
+		backup: entry.backupId === null ? null : output.command(entry.backupId),
+		commands: entry.commands.map(output.command),
+		steps: entry.steps.map(({time, step, result, reason}) => ({
+			time: toUtcTimestamp(time),
 			step: output.text(step),
 			result: output.text(result),
-			reason: orNull(reason),
+			reason: sanitizeOptional(reason),
 		})),
-		seen: act.seen === null ? null : seenJson(act.seen, output),
-		before: act.before?.map(revision => revisionJson(revision, output)) ?? null,
+		seen: entry.seen === null ? null : serializeDiagnosis(entry.seen, output),
+		before: entry.before?.map(revision => serializeReportedRevision(revision, output)) ?? null,
 	};
 };
 
@@ -64,13 +64,13 @@ const actJson = (act: ReportedAct, output: Output): ShownJson => {
  * The documented format of `report -o json`. In `acts` (the audit entries), `result` is null if none was recorded, and
  * `seen` (the diagnosis) and `before` are null if the backup lacks them. `now` and `after` describe the current state.
  */
-export const reportJson = ({release, cluster, acts, older, now, after, left}: Report, output: Output): ShownJson => ({
-	format: words('helm-triage/report/v1'),
-	release: releaseJson(release, output),
+export const serializeReport = ({release, cluster, acts: auditEntries, older: omittedCount, now, after, left: followUps}: IncidentReport, output: Output): SafeJson => ({
+	format: safeLiteral('helm-triage/report/v1'),
+	release: serializeReleaseReference(release, output),
 	cluster: {context: cluster.context === null ? null : output.command(cluster.context), server: cluster.server === null ? null : output.text(cluster.server)},
-	acts: acts.map(act => actJson(act, output)),
-	olderActs: older,
-	now: seenJson(now, output),
-	after: after.map(revision => revisionJson(revision, output)),
-	left: left.map(({what, command}) => ({what: output.text(what), command: command === null ? null : output.command(command)})),
+	acts: auditEntries.map(entry => serializeAuditEntry(entry, output)),
+	olderActs: omittedCount,
+	now: serializeDiagnosis(now, output),
+	after: after.map(revision => serializeReportedRevision(revision, output)),
+	left: followUps.map(({what, command}) => ({what: output.text(what), command: command === null ? null : output.command(command)})),
 });

@@ -1,109 +1,109 @@
-import {actEnd} from '../../../core/report/acts.ts';
-import type {LeftToDo, Report, ReportedAct, ReportedRevision} from '../../../core/report/report.ts';
-import type {Seen, SeenFinding} from '../../../core/report/seen.ts';
-import {joinShown, shown, shownNumber, words, type Shown} from '../../../core/text/shown.ts';
-import {bullets, code, inline, markdownTable} from '../../output/markdown.ts';
+import {formatAuditResult} from '../../../core/report/acts.ts';
+import type {FollowUpTask, IncidentReport, ReportedAction, ReportedRevision} from '../../../core/report/report.ts';
+import type {SavedDiagnosis, SavedFinding} from '../../../core/report/seen.ts';
+import {joinSafeText, safeText, formatSafeNumber, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
+import {formatMarkdownList, formatMarkdownCodeBlock, escapeMarkdownInline, renderSafeMarkdownTable} from '../../output/markdown.ts';
 import type {Output} from '../../output/output.ts';
-import {releaseWords} from '../../output/release.ts';
-import {utcTime} from '../../output/time.ts';
+import {formatReleaseReference} from '../../output/release.ts';
+import {toUtcTimestamp} from '../../output/time.ts';
 
-const blank = words('\n\n');
-const unknown = words('·');
+const paragraphBreak = safeLiteral('\n\n');
+const unknownMarker = safeLiteral('·');
 
-const time = (text: string): Shown => utcTime(text) ?? unknown;
+const formatReportTime = (text: string): SafeText => toUtcTimestamp(text) ?? unknownMarker;
 
-const findingLines = ({row, severity, confidence, title, meaning, evidence}: SeenFinding, output: Output): Shown => {
-	const told = (text: string): Shown => inline(output.text(text));
-	return joinShown([
-		shown`- **${told(title)}** (${told(severity)}, ${told(confidence.replace('-', ' '))}, ${inline(output.name(row))}) ${told(meaning)}`,
-		...evidence.map(({what, where, seen}) => shown`  - ${words(seen ? '' : 'not checked: ')}${told(what)} (${told(where)})`),
-	], words('\n'));
+const formatReportFinding = ({row: ruleId, severity, confidence, title, meaning, evidence}: SavedFinding, output: Output): SafeText => {
+	const escapeText = (text: string): SafeText => escapeMarkdownInline(output.text(text));
+	return joinSafeText([
+		safeText`- **${escapeText(title)}** (${escapeText(severity)}, ${escapeText(confidence.replace('-', ' '))}, ${escapeMarkdownInline(output.name(ruleId))}) ${escapeText(meaning)}`,
+		...evidence.map(({what, where, seen}) => safeText`  - ${safeLiteral(seen ? '' : 'not checked: ')}${escapeText(what)} (${escapeText(where)})`),
+	], safeLiteral('\n'));
 };
 
-const findingsText = ({findings}: Seen, output: Output): Shown => findings.length === 0
-	? words('No action needed.')
-	: joinShown(findings.map(finding => findingLines(finding, output)), words('\n'));
+const formatReportFindings = ({findings}: SavedDiagnosis, output: Output): SafeText => findings.length === 0
+	? safeLiteral('No action needed.')
+	: joinSafeText(findings.map(finding => formatReportFinding(finding, output)), safeLiteral('\n'));
 
-const revisionsTable = (revisions: readonly ReportedRevision[], output: Output): Shown => revisions.length === 0
-	? words('No release records.')
-	: markdownTable([words('Revision'), words('Status'), words('Description')], revisions.map(({revision, status, description, fault}) => [
-		revision === null ? unknown : shownNumber(revision),
-		status === null ? unknown : inline(output.text(status)),
-		fault === null ? (description === null ? unknown : inline(output.text(description))) : shown`unreadable: ${inline(output.text(fault))}`,
+const formatRevisionsTable = (revisions: readonly ReportedRevision[], output: Output): SafeText => revisions.length === 0
+	? safeLiteral('No release records.')
+	: renderSafeMarkdownTable([safeLiteral('Revision'), safeLiteral('Status'), safeLiteral('Description')], revisions.map(({revision, status, description, fault}) => [
+		revision === null ? unknownMarker : formatSafeNumber(revision),
+		status === null ? unknownMarker : escapeMarkdownInline(output.text(status)),
+		fault === null ? (description === null ? unknownMarker : escapeMarkdownInline(output.text(description))) : safeText`unreadable: ${escapeMarkdownInline(output.text(fault))}`,
 	]));
 
 /** Explains the choice of rollback target and why newer revisions were skipped. */
-const targetText = ({target: {revision, why, passedOver}}: Seen, output: Output): readonly Shown[] => [
+const formatRollbackTarget = ({target: {revision, why, passedOver}}: SavedDiagnosis, output: Output): readonly SafeText[] => [
 	revision === null
-		? shown`No revision to roll back to: ${inline(output.text(why))}.`
-		: shown`The rollback target is revision **${revision}**: ${inline(output.text(why))}.`,
-	...passedOver.length === 0 ? [] : [joinShown([words('Skipped revisions:'), bullets(passedOver.map(one => shown`revision ${one.revision}: ${inline(output.text(one.why))}`))], blank)],
+		? safeText`No revision to roll back to: ${escapeMarkdownInline(output.text(why))}.`
+		: safeText`The rollback target is revision **${revision}**: ${escapeMarkdownInline(output.text(why))}.`,
+	...passedOver.length === 0 ? [] : [joinSafeText([safeLiteral('Skipped revisions:'), formatMarkdownList(passedOver.map(skipped => safeText`revision ${skipped.revision}: ${escapeMarkdownInline(output.text(skipped.why))}`))], paragraphBreak)],
 ];
 
-const decisionText = ({about, clientDead, seen}: ReportedAct, output: Output): readonly Shown[] => {
-	const told = (text: string): Shown => inline(output.text(text));
+const formatDecision = ({about, clientDead, seen}: ReportedAction, output: Output): readonly SafeText[] => {
+	const escapeText = (text: string): SafeText => escapeMarkdownInline(output.text(text));
 	return [
-		...about === null ? [] : [shown`Confirmed action: ${told(about)}.`],
-		...clientDead === null ? [] : [shown`Reason given that the Helm client holding the lock was dead: ${told(clientDead)}.`],
+		...about === null ? [] : [safeText`Confirmed action: ${escapeText(about)}.`],
+		...clientDead === null ? [] : [safeText`Reason given that the Helm client holding the lock was dead: ${escapeText(clientDead)}.`],
 		...seen === null
 			? []
 			: [
-				seen.recommended === null ? words('Nothing was recommended.') : shown`Recommendation: ${told(seen.recommended.title)}.`,
-				...targetText(seen, output),
+				seen.recommended === null ? safeLiteral('Nothing was recommended.') : safeText`Recommendation: ${escapeText(seen.recommended.title)}.`,
+				...formatRollbackTarget(seen, output),
 			],
 	];
 };
 
-const stepLine = ({time: at, step, result, reason}: ReportedAct['steps'][number], output: Output): Shown => {
-	const head = shown`${time(at)} ${inline(output.text(step))}: ${inline(output.text(result))}`;
-	return reason === null || step === 'run' ? head : shown`${head} (${inline(output.text(reason))})`;
+const formatJournalStep = ({time: at, step, result, reason}: ReportedAction['steps'][number], output: Output): SafeText => {
+	const summary = safeText`${formatReportTime(at)} ${escapeMarkdownInline(output.text(step))}: ${escapeMarkdownInline(output.text(result))}`;
+	return reason === null || step === 'run' ? summary : safeText`${summary} (${escapeMarkdownInline(output.text(reason))})`;
 };
 
-const actText = (act: ReportedAct, output: Output): readonly Shown[] => {
-	const {began, ended, person, action, digest, why, details = [], backupId, commands, steps, seen, before} = act;
+const formatAuditEntry = (entry: ReportedAction, output: Output): readonly SafeText[] => {
+	const {began, ended, person: user, action, digest, why, details = [], backupId, commands, steps, seen, before} = entry;
 	return [
-		shown`## ${time(began)}: ${inline(output.text(action))}, ${inline(output.line(actEnd(act)))}`,
-		bullets([
-			shown`user: ${person === null ? words('unknown') : inline(output.text(person))}`,
-			shown`ended: ${ended === null ? words('not recorded') : time(ended)}${why === null ? words('') : shown` (${inline(output.text(why))})`}`,
-			...digest === null ? [] : [shown`plan digest: ${output.name(digest)}`],
-			...backupId === null ? [] : [shown`backup: ${inline(output.command(backupId))}`],
+		safeText`## ${formatReportTime(began)}: ${escapeMarkdownInline(output.text(action))}, ${escapeMarkdownInline(output.line(formatAuditResult(entry)))}`,
+		formatMarkdownList([
+			safeText`user: ${user === null ? safeLiteral('unknown') : escapeMarkdownInline(output.text(user))}`,
+			safeText`ended: ${ended === null ? safeLiteral('not recorded') : formatReportTime(ended)}${why === null ? safeLiteral('') : safeText` (${escapeMarkdownInline(output.text(why))})`}`,
+			...digest === null ? [] : [safeText`plan digest: ${output.name(digest)}`],
+			...backupId === null ? [] : [safeText`backup: ${escapeMarkdownInline(output.command(backupId))}`],
 		]),
-		words('### Findings before the action'),
-		seen === null ? words('Not available: no findings were saved with the backup.') : shown`At ${time(seen.time)}:\n\n${findingsText(seen, output)}`,
-		words('### Decision'),
-		...decisionText(act, output),
-		words('### Steps taken'),
-		...commands.length === 0 ? [] : [code(commands.map(output.command))],
-		steps.length === 0 ? words('No steps were recorded.') : bullets(steps.map(step => stepLine(step, output))),
-		...details.length === 0 ? [] : [words('### Outcome'), bullets(details.map(detail => inline(output.text(detail))))],
-		words('### History before the action'),
-		before === null ? words('Not available: there is no readable backup.') : revisionsTable(before, output),
+		safeLiteral('### Findings before the action'),
+		seen === null ? safeLiteral('Not available: no findings were saved with the backup.') : safeText`At ${formatReportTime(seen.time)}:\n\n${formatReportFindings(seen, output)}`,
+		safeLiteral('### Decision'),
+		...formatDecision(entry, output),
+		safeLiteral('### Steps taken'),
+		...commands.length === 0 ? [] : [formatMarkdownCodeBlock(commands.map(output.command))],
+		steps.length === 0 ? safeLiteral('No steps were recorded.') : formatMarkdownList(steps.map(step => formatJournalStep(step, output))),
+		...details.length === 0 ? [] : [safeLiteral('### Outcome'), formatMarkdownList(details.map(detail => escapeMarkdownInline(output.text(detail))))],
+		safeLiteral('### History before the action'),
+		before === null ? safeLiteral('Not available: there is no readable backup.') : formatRevisionsTable(before, output),
 	];
 };
 
-const leftText = (left: readonly LeftToDo[], output: Output): Shown => left.length === 0
-	? words('No known follow-up tasks.')
-	: joinShown(left.map(({what, command}) => command === null
-		? shown`- [ ] ${inline(output.text(what))}`
-		: shown`- [ ] ${inline(output.text(what))}\n\n${code([output.command(command)])}`), words('\n'));
+const formatFollowUps = (followUps: readonly FollowUpTask[], output: Output): SafeText => followUps.length === 0
+	? safeLiteral('No known follow-up tasks.')
+	: joinSafeText(followUps.map(({what, command}) => command === null
+		? safeText`- [ ] ${escapeMarkdownInline(output.text(what))}`
+		: safeText`- [ ] ${escapeMarkdownInline(output.text(what))}\n\n${formatMarkdownCodeBlock([output.command(command)])}`), safeLiteral('\n'));
 
 /** Formats the findings, decision and steps of each action, followed by the current state of the release. */
-export const reportMarkdown = ({release, cluster, acts, older, now, after, left}: Report, output: Output): Shown => joinShown([
-	shown`# ${inline(releaseWords(release, output))}`,
-	bullets([
-		shown`context: ${cluster.context === null ? unknown : inline(output.command(cluster.context))}`,
-		shown`server: ${cluster.server === null ? unknown : inline(output.text(cluster.server))}`,
-		shown`generated: ${time(now.time)}`,
+export const formatReportMarkdown = ({release, cluster, acts: auditEntries, older: omittedCount, now, after, left: followUps}: IncidentReport, output: Output): SafeText => joinSafeText([
+	safeText`# ${escapeMarkdownInline(formatReleaseReference(release, output))}`,
+	formatMarkdownList([
+		safeText`context: ${cluster.context === null ? unknownMarker : escapeMarkdownInline(output.command(cluster.context))}`,
+		safeText`server: ${cluster.server === null ? unknownMarker : escapeMarkdownInline(output.text(cluster.server))}`,
+		safeText`generated: ${formatReportTime(now.time)}`,
 	]),
-	...acts.length === 0 ? [words('No helm-triage actions were run from this machine.')] : [],
-	...older === 0 ? [] : [shown`${older} older actions are omitted; \`helm-triage history\` lists them.`],
-	...acts.flatMap(act => actText(act, output)),
-	words('## Current state'),
-	after.length === 0 && now.findings.length === 0 ? words('The release is not installed.') : findingsText(now, output),
-	...now.findings.length === 0 ? [] : targetText(now, output),
-	words('### Current history'),
-	revisionsTable(after, output),
-	words('## Follow-up tasks'),
-	leftText(left, output),
-], blank);
+	...auditEntries.length === 0 ? [safeLiteral('No helm-triage actions were run from this machine.')] : [],
+	...omittedCount === 0 ? [] : [safeText`${omittedCount} older actions are omitted; \`helm-triage history\` lists them.`],
+	...auditEntries.flatMap(entry => formatAuditEntry(entry, output)),
+	safeLiteral('## Current state'),
+	after.length === 0 && now.findings.length === 0 ? safeLiteral('The release is not installed.') : formatReportFindings(now, output),
+	...now.findings.length === 0 ? [] : formatRollbackTarget(now, output),
+	safeLiteral('### Current history'),
+	formatRevisionsTable(after, output),
+	safeLiteral('## Follow-up tasks'),
+	formatFollowUps(followUps, output),
+], paragraphBreak);

@@ -1,15 +1,15 @@
 import type {ReleaseReference} from '../../../core/ledger/types.ts';
 import type {Result} from '../../../core/problem/problem.ts';
-import {utc} from '../../../core/text/times.ts';
+import {formatUtcTime} from '../../../core/text/times.ts';
 import type {Session} from '../../../ports/session.ts';
-import {noteAct} from '../../../use-cases/note-act.ts';
-import {askPerson} from '../../../use-cases/person.ts';
-import type {Part} from '../../../use-cases/show-part.ts';
+import {writeAuditEvent} from '../../../use-cases/note-act.ts';
+import {loadUsername} from '../../../use-cases/person.ts';
+import type {ReleasePart} from '../../../use-cases/show-part.ts';
 
 /** Records in the journal who revealed a release's secrets and when, never the values. Error: `state-unwritable`. */
-export const journalReveal = async (
+export const recordRevealInJournal = async (
 	session: Session | Pick<Session, 'files'>,
-	{release, part}: {readonly release: ReleaseReference; readonly part: Part},
+	{release, part}: {readonly release: ReleaseReference; readonly part: ReleasePart},
 	environment: Readonly<Record<string, string | undefined>>,
 ): Promise<Result<null>> => {
 	const entry = {
@@ -19,12 +19,12 @@ export const journalReveal = async (
 		result: 'shown',
 		reason: null,
 	};
-	if ('place' in session) {
-		await askPerson(session);
-		return noteAct(session, release, entry);
+	if ('location' in session) {
+		await loadUsername(session);
+		return writeAuditEvent(session, release, entry);
 	}
 
 	// `decode FILE` runs without a cluster.
 	const name = release.namespace === null ? release.name : `${release.namespace}/${release.name}`;
-	return session.files.journal({time: utc(Date.now()), context: null, server: null, release: name, digest: null, ...entry});
+	return session.files.journal({time: formatUtcTime(Date.now()), context: null, server: null, release: name, digest: null, ...entry});
 };

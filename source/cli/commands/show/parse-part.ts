@@ -1,29 +1,29 @@
 import {fail, ok, type Result} from '../../../core/problem/problem.ts';
-import {suggest} from '../../../core/text/suggest.ts';
-import {parts, type Part} from '../../../use-cases/show-part.ts';
-import type {Context} from '../../command.ts';
+import {suggestClosestMatch} from '../../../core/text/suggest.ts';
+import {releaseParts, type ReleasePart} from '../../../use-cases/show-part.ts';
+import type {CommandContext} from '../../command.ts';
 
 /** The parts that a user may pass on to Helm or kubectl. */
-const appliable: ReadonlySet<Part> = new Set(['values', 'manifest', 'hooks', 'record']);
+const deployableParts: ReadonlySet<ReleasePart> = new Set(['values', 'manifest', 'hooks', 'record']);
 
 /** Validates the PART argument of `show` and `decode` together with `--all`, `--reveal` and `--redacted`. */
-export const parsePart = (argument: string, {flags, output, format}: Pick<Context, 'flags' | 'output' | 'format'>, isPrinted = true): Result<Part> => {
-	const part = parts.find(candidate => candidate === argument);
+export const parseRecordPart = (argument: string, {flags, output, format}: Pick<CommandContext, 'flags' | 'output' | 'format'>, isPrinted = true): Result<ReleasePart> => {
+	const part = releaseParts.find(candidate => candidate === argument);
 	if (part === undefined) {
-		const suggestion = suggest(argument, parts);
-		return fail('usage', `Unknown release record part "${argument}".`, suggestion === null ? `Valid parts: ${parts.join(', ')}.` : `Did you mean ${suggestion}?`);
+		const suggestion = suggestClosestMatch(argument, releaseParts);
+		return fail('usage', `Unknown release record part "${argument}".`, suggestion === null ? `Valid parts: ${releaseParts.join(', ')}.` : `Did you mean ${suggestion}?`);
 	}
 
-	if (flags.yes('all') && part !== 'values') {
+	if (flags.isSet('all') && part !== 'values') {
 		return fail('usage', `--all applies only to values, not to ${part}.`);
 	}
 
-	if (flags.yes('reveal') && flags.yes('redacted')) {
+	if (flags.isSet('reveal') && flags.isSet('redacted')) {
 		return fail('usage', '--reveal and --redacted cannot be used together.', 'Remove one of the flags.');
 	}
 
-	const isExplicit = flags.yes('reveal') || flags.yes('redacted') || format === 'json';
-	return isPrinted && !output.isTerminal && appliable.has(part) && !isExplicit
+	const isExplicit = flags.isSet('reveal') || flags.isSet('redacted') || format === 'json';
+	return isPrinted && !output.isTerminal && deployableParts.has(part) && !isExplicit
 		? fail(
 			'usage',
 			`Redirected ${part} output would have its secrets redacted and could be applied by mistake.`,

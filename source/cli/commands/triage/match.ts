@@ -1,17 +1,17 @@
-import {imageRows} from '../../../core/runbook/image-evidence.ts';
+import {compareImages} from '../../../core/runbook/image-evidence.ts';
 import type {Recommendation, Triage} from '../../../core/runbook/types.ts';
-import {joinShown, shown, words, type Shown} from '../../../core/text/shown.ts';
+import {joinSafeText, safeText, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
 import type {Output} from '../../output/output.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
-import {statusWord} from '../../output/status.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
+import {sanitizeReleaseStatus} from '../../output/status.ts';
 
-type Match = Triage['match'][number];
+type LiveRevisionMatch = Triage['match'][number];
 
-const runs = ({images}: Match): number => images.filter(({stored, live}) => stored === live).length;
+const countMatchingImages = ({images}: LiveRevisionMatch): number => images.filter(({stored, live}) => stored === live).length;
 
-export const matchJson = (match: Triage['match'], output: Output): ShownJson => match.map(score => ({
+export const serializeRevisionMatches = (match: Triage['match'], output: Output): SafeJson => match.map(score => ({
 	revision: score.revision,
-	status: statusWord(score.status, output),
+	status: sanitizeReleaseStatus(score.status, output),
 	objects: score.objects,
 	equal: score.equal,
 	differs: score.differs,
@@ -27,29 +27,29 @@ export const matchJson = (match: Triage['match'], output: Output): ShownJson => 
 }));
 
 /** Formats one line per revision, or nothing if only one revision was compared with live state. */
-export const matchLines = (match: Triage['match'], output: Output): readonly Shown[] => match.length < 2
+export const formatRevisionMatches = (match: Triage['match'], output: Output): readonly SafeText[] => match.length < 2
 	? []
 	: match.map(score => {
 		const {revision, status, objects, equal, differs, missing, unknown, ready, images} = score;
-		const counts: ReadonlyArray<readonly [number, Shown]> = [[differs, words('differ')], [missing, words('missing')], [unknown, words('unknown')]];
-		return joinShown([
-			shown`revision ${revision} (${statusWord(status, output) ?? words('no status')}): ${equal} of ${objects} resources match`,
-			...counts.filter(([count]) => count > 0).map(([count, word]) => shown`${count} ${word}`),
-			shown`${ready} ready`,
-			...(imageRows(match).length === 0 ? [] : [shown`${runs(score)} of ${images.length} images match`]),
-		], words(', '));
+		const counts: ReadonlyArray<readonly [number, SafeText]> = [[differs, safeLiteral('differ')], [missing, safeLiteral('missing')], [unknown, safeLiteral('unknown')]];
+		return joinSafeText([
+			safeText`revision ${revision} (${sanitizeReleaseStatus(status, output) ?? safeLiteral('no status')}): ${equal} of ${objects} resources match`,
+			...counts.filter(([count]) => count > 0).map(([count, label]) => safeText`${count} ${label}`),
+			safeText`${ready} ready`,
+			...(compareImages(match).length === 0 ? [] : [safeText`${countMatchingImages(score)} of ${images.length} images match`]),
+		], safeLiteral(', '));
 	});
 
-export const targetJson = ({revision, why, passedOver}: Recommendation, output: Output): ShownJson => ({
+export const serializeRollbackTarget = ({revision, why, passedOver}: Recommendation, output: Output): SafeJson => ({
 	revision,
 	why: output.text(why),
-	passedOver: passedOver.map(({revision: over, why: reason}) => ({revision: over, why: output.text(reason)})),
+	passedOver: passedOver.map(({revision: skippedRevision, why: reason}) => ({revision: skippedRevision, why: output.text(reason)})),
 });
 
 /** Explains the rollback target, but only if a rollback is offered and a newer revision was skipped. */
-export const targetLines = ({findings, target}: Pick<Triage, 'findings' | 'target'>, output: Output): readonly Shown[] => target.passedOver.length === 0 || findings.every(({options}) => options.every(({id}) => id !== 'rollback'))
+export const formatRollbackTargetLines = ({findings, target}: Pick<Triage, 'findings' | 'target'>, output: Output): readonly SafeText[] => target.passedOver.length === 0 || findings.every(({options}) => options.every(({id}) => id !== 'rollback'))
 	? []
 	: [
-		target.revision === null ? shown`none: ${output.text(target.why)}` : shown`revision ${target.revision}: ${output.text(target.why)}`,
-		...target.passedOver.map(({revision, why}) => shown`skipped revision ${revision}: ${output.text(why)}`),
+		target.revision === null ? safeText`none: ${output.text(target.why)}` : safeText`revision ${target.revision}: ${output.text(target.why)}`,
+		...target.passedOver.map(({revision, why}) => safeText`skipped revision ${revision}: ${output.text(why)}`),
 	];

@@ -1,34 +1,34 @@
 import type {ExitCode} from '../../../core/problem/problem.ts';
-import {joinShown, shownNumber, words, type Shown} from '../../../core/text/shown.ts';
-import {describeBackups, type DescribedBackup} from '../../../use-cases/describe-backups.ts';
-import type {Context} from '../../command.ts';
+import {joinSafeText, formatSafeNumber, safeLiteral, type SafeText} from '../../../core/text/shown.ts';
+import {listBackupSummaries, type BackupSummary} from '../../../use-cases/describe-backups.ts';
+import type {CommandContext} from '../../command.ts';
 import type {Output} from '../../output/output.ts';
-import type {ShownJson} from '../../output/shown-json.ts';
-import {cell, table} from '../../output/table.ts';
+import type {SafeJson} from '../../output/shown-json.ts';
+import {createTableCell, formatTerminalTable} from '../../output/table.ts';
 
-const head = [
-	{title: words('BACKUP'), align: 'left', least: null},
-	{title: words('RELEASE'), align: 'left', least: null},
-	{title: words('RECORDS'), align: 'right', least: null},
-	{title: words('BEFORE'), align: 'left', least: null},
-	{title: words('RESTORABLE'), align: 'left', least: 20},
+const backupColumns = [
+	{title: safeLiteral('BACKUP'), align: 'left', least: null},
+	{title: safeLiteral('RELEASE'), align: 'left', least: null},
+	{title: safeLiteral('RECORDS'), align: 'right', least: null},
+	{title: safeLiteral('BEFORE'), align: 'left', least: null},
+	{title: safeLiteral('RESTORABLE'), align: 'left', least: 20},
 ] as const;
 
-const unknown = words('·');
+const unknownPlaceholder = safeLiteral('·');
 
-const mayBePutBack = ({plan}: DescribedBackup): Shown => plan === null ? words('manually: the saved plan is unreadable') : words(plan.writes.length === 0 ? 'no: Helm made the changes' : 'if the records have not changed since');
+const describeRestorability = ({plan}: BackupSummary): SafeText => plan === null ? safeLiteral('manually: the saved plan is unreadable') : safeLiteral(plan.writes.length === 0 ? 'no: Helm made the changes' : 'if the records have not changed since');
 
-const backupsText = async (backups: readonly DescribedBackup[], output: Output): Promise<Shown> => backups.length === 0
-	? words('No backups found: helm-triage has made no changes from this machine.')
-	: joinShown([await table(head, backups.map(backup => [
-		cell(output.command(backup.id), 'strong'),
-		cell(backup.plan === null ? unknown : output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`)),
-		cell(shownNumber(backup.records)),
-		cell(backup.plan === null ? unknown : output.name(backup.plan.action)),
-		cell(mayBePutBack(backup)),
-	]), output)], words('\n'));
+const formatBackupTable = async (backups: readonly BackupSummary[], output: Output): Promise<SafeText> => backups.length === 0
+	? safeLiteral('No backups found: helm-triage has made no changes from this machine.')
+	: joinSafeText([await formatTerminalTable(backupColumns, backups.map(backup => [
+		createTableCell(output.command(backup.id), 'strong'),
+		createTableCell(backup.plan === null ? unknownPlaceholder : output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`)),
+		createTableCell(formatSafeNumber(backup.records)),
+		createTableCell(backup.plan === null ? unknownPlaceholder : output.name(backup.plan.action)),
+		createTableCell(describeRestorability(backup)),
+	]), output)], safeLiteral('\n'));
 
-const backupsJson = (backups: readonly DescribedBackup[], output: Output): ShownJson => ({
+const serializeBackups = (backups: readonly BackupSummary[], output: Output): SafeJson => ({
 	backups: backups.map(({id, plan, records}) => ({
 		id: output.command(id),
 		action: plan === null ? null : output.name(plan.action),
@@ -39,17 +39,17 @@ const backupsJson = (backups: readonly DescribedBackup[], output: Output): Shown
 	})),
 });
 
-export const showBackups = async ({output, open, format}: Context): Promise<ExitCode> => {
+export const showBackups = async ({output, open, format}: CommandContext): Promise<ExitCode> => {
 	const session = await open();
-	const backups = session.ok ? await describeBackups(session.value) : session;
+	const backups = session.ok ? await listBackupSummaries(session.value) : session;
 	if (!backups.ok) {
 		return output.problem(backups.problem);
 	}
 
 	if (format === 'json') {
-		output.json(backupsJson(backups.value, output));
+		output.json(serializeBackups(backups.value, output));
 	} else {
-		output.print(await backupsText(backups.value, output));
+		output.print(await formatBackupTable(backups.value, output));
 	}
 
 	return 0;

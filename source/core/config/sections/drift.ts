@@ -1,37 +1,37 @@
-import {readFieldPattern, type FieldPattern} from '../../drift/ignore/field-pattern.ts';
-import type {IgnoreRule, RuleTarget} from '../../drift/ignore/rule.ts';
-import {filledPattern, readPattern} from '../read-pattern.ts';
-import {listOf, readShape, readText, type Reader} from '../read.ts';
+import {parseFieldPattern, type FieldPattern} from '../../drift/ignore/field-pattern.ts';
+import type {IgnoreRule, IgnoreRuleTarget} from '../../drift/ignore/rule.ts';
+import {createNonEmptyGlobReader, readConfigGlob} from '../read-pattern.ts';
+import {createListReader, readConfigSection, readConfigString, type ConfigReader} from '../read.ts';
 
-const anything: RuleTarget = {group: null, kind: null, namespace: null, name: null};
+const matchAllResources: IgnoreRuleTarget = {group: null, kind: null, namespace: null, name: null};
 
-const target: Reader<RuleTarget> = (spot, source) => readShape(spot, source, 'drift.ignore[].target', {
-	group: readPattern, kind: filledPattern('kind'), namespace: readPattern, name: filledPattern('name'),
+const readIgnoreTarget: ConfigReader<IgnoreRuleTarget> = (field, source) => readConfigSection(field, source, 'drift.ignore[].target', {
+	group: readConfigGlob, kind: createNonEmptyGlobReader('kind'), namespace: readConfigGlob, name: createNonEmptyGlobReader('name'),
 });
 
-const fieldPattern: Reader<FieldPattern> = (spot, source) => {
-	const text = readText(spot, source);
-	const read = text === null ? null : readFieldPattern(text);
-	return read === null ? null : (read.ok ? read.value : source.fault(spot.at, `${spot.name} ${read.why}`));
+const readIgnorePath: ConfigReader<FieldPattern> = (field, source) => {
+	const text = readConfigString(field, source);
+	const parsed = text === null ? null : parseFieldPattern(text);
+	return parsed === null ? null : (parsed.ok ? parsed.value : source.fault(field.at, `${field.name} ${parsed.why}`));
 };
 
-const rule: Reader<Omit<IgnoreRule, 'number'>> = (spot, source) => {
-	const before = source.count();
-	const found = readShape(spot, source, 'drift.ignore[]', {target, paths: listOf(fieldPattern), reason: readText});
-	if (found === null) {
+const readIgnoreRule: ConfigReader<Omit<IgnoreRule, 'number'>> = (field, source) => {
+	const previousErrorCount = source.count();
+	const values = readConfigSection(field, source, 'drift.ignore[]', {target: readIgnoreTarget, paths: createListReader(readIgnorePath), reason: readConfigString});
+	if (values === null) {
 		return null;
 	}
 
-	const paths = found.paths ?? [];
-	if (paths.length === 0 && source.count() === before) {
-		return source.fault(spot.at, `${spot.name} has no paths: add a list of JSON Pointers such as /spec/replicas ("" matches the whole resource)`);
+	const paths = values.paths ?? [];
+	if (paths.length === 0 && source.count() === previousErrorCount) {
+		return source.fault(field.at, `${field.name} has no paths: add a list of JSON Pointers such as /spec/replicas ("" matches the whole resource)`);
 	}
 
-	const reason = found.reason?.trim() ?? '';
-	return {line: source.lineAt(spot.at), target: found.target ?? anything, paths, reason: reason === '' ? null : reason};
+	const reason = values.reason?.trim() ?? '';
+	return {line: source.lineAt(field.at), target: values.target ?? matchAllResources, paths, reason: reason === '' ? null : reason};
 };
 
-export const readDrift: Reader<readonly IgnoreRule[]> = (spot, source) => {
-	const found = readShape(spot, source, 'drift', {ignore: listOf(rule)});
-	return (found?.ignore ?? []).map((one, index) => ({...one, number: index + 1}));
+export const readDriftSection: ConfigReader<readonly IgnoreRule[]> = (field, source) => {
+	const values = readConfigSection(field, source, 'drift', {ignore: createListReader(readIgnoreRule)});
+	return (values?.ignore ?? []).map((ignoreRule, index) => ({...ignoreRule, number: index + 1}));
 };

@@ -1,21 +1,21 @@
-import type {NamePatterns, Protection} from '../../plan/protected.ts';
-import {glob} from '../../text/glob.ts';
-import {listOf, readLine, readShape, type Reader} from '../read.ts';
+import type {NamePatterns, ProtectionConfig} from '../../plan/protected.ts';
+import {createGlob} from '../../text/glob.ts';
+import {createListReader, readSingleLineString, readConfigSection, type ConfigReader} from '../read.ts';
 
-const patterns = listOf((spot, source) => {
-	const text = readLine(spot, source);
-	return text === null ? null : glob(text);
+const readGlobList = createListReader((field, source) => {
+	const text = readSingleLineString(field, source);
+	return text === null ? null : createGlob(text);
 });
 
-const named = ({contexts, namespaces}: {readonly contexts: NamePatterns['contexts'] | null; readonly namespaces: NamePatterns['namespaces'] | null}): NamePatterns => ({contexts: contexts ?? [], namespaces: namespaces ?? []});
+const toNamePatterns = ({contexts, namespaces}: {readonly contexts: NamePatterns['contexts'] | null; readonly namespaces: NamePatterns['namespaces'] | null}): NamePatterns => ({contexts: contexts ?? [], namespaces: namespaces ?? []});
 
-const except: Reader<NamePatterns> = (spot, source) => {
-	const found = readShape(spot, source, 'protected.except', {contexts: patterns, namespaces: patterns});
-	return found === null ? null : named(found);
+const readProtectionExceptions: ConfigReader<NamePatterns> = (field, source) => {
+	const values = readConfigSection(field, source, 'protected.except', {contexts: readGlobList, namespaces: readGlobList});
+	return values === null ? null : toNamePatterns(values);
 };
 
 /** Reads additional protected contexts and namespaces, and exceptions to the built-in production name patterns. */
-export const readProtected: Reader<Protection> = (spot, source) => {
-	const found = readShape(spot, source, 'protected', {contexts: patterns, namespaces: patterns, except});
-	return found === null ? null : {also: named(found), except: found.except ?? named({contexts: null, namespaces: null})};
+export const readProtectedSection: ConfigReader<ProtectionConfig> = (field, source) => {
+	const values = readConfigSection(field, source, 'protected', {contexts: readGlobList, namespaces: readGlobList, except: readProtectionExceptions});
+	return values === null ? null : {also: toNamePatterns(values), except: values.except ?? toNamePatterns({contexts: null, namespaces: null})};
 };

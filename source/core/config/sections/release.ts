@@ -1,87 +1,87 @@
 import {waitStrategies} from '../../policy/policy.ts';
-import {noSection, type PolicySection, type PolicyTree, type Written} from '../../policy/types.ts';
-import {readChoice, readCount, readDuration, readSwitch} from '../read-values.ts';
-import {readShape, type Reader} from '../read.ts';
+import {emptyPolicySection, type PolicySection, type PolicyTree, type ConfiguredValue} from '../../policy/types.ts';
+import {createEnumReader, readConfigCount, readConfigDuration, readConfigBoolean} from '../read-values.ts';
+import {readConfigSection, type ConfigReader} from '../read.ts';
 
 /** Records the location of a value so that a plan can show where it was set. */
-const written = <T>(read: Reader<T>): Reader<Written<T>> => (spot, source) => {
-	const value = read(spot, source);
-	return value === null ? null : {value, line: source.lineAt(spot.at), at: spot.at, key: spot.name};
+const withConfigLocation = <T>(read: ConfigReader<T>): ConfigReader<ConfiguredValue<T>> => (field, source) => {
+	const value = read(field, source);
+	return value === null ? null : {value, line: source.lineAt(field.at), at: field.at, key: field.name};
 };
 
-const timeout = written(readDuration);
-const hooks = written<boolean>((spot, source) => {
-	const runs = readSwitch(spot, source);
-	return runs === null ? null : !runs;
+const readTimeoutSetting = withConfigLocation(readConfigDuration);
+const readNoHooksSetting = withConfigLocation<boolean>((field, source) => {
+	const runHooks = readConfigBoolean(field, source);
+	return runHooks === null ? null : !runHooks;
 });
-const strategy = written(readChoice(waitStrategies));
-const jobs = written(readSwitch);
-const cleanup = written(readSwitch);
-const onFailure = written(readChoice(['rollback', 'keep'] as const));
+const readWaitStrategySetting = withConfigLocation(createEnumReader(waitStrategies));
+const readWaitForJobsSetting = withConfigLocation(readConfigBoolean);
+const readCleanupSetting = withConfigLocation(readConfigBoolean);
+const readOnFailureSetting = withConfigLocation(createEnumReader(['rollback', 'keep'] as const));
 
-type Wait = Pick<PolicySection, 'wait' | 'waitForJobs'>;
+type WaitSettings = Pick<PolicySection, 'wait' | 'waitForJobs'>;
 
-const wait: Reader<Wait> = (spot, source) => {
-	const found = readShape(spot, source, 'release.wait', {strategy, jobs});
-	return found === null ? null : {wait: found.strategy, waitForJobs: found.jobs};
+const readWaitSection: ConfigReader<WaitSettings> = (field, source) => {
+	const values = readConfigSection(field, source, 'release.wait', {strategy: readWaitStrategySetting, jobs: readWaitForJobsSetting});
+	return values === null ? null : {wait: values.strategy, waitForJobs: values.jobs};
 };
 
 /** Helm has no `--wait-for-jobs` for an uninstall. */
-const uninstallWait: Reader<Wait> = (spot, source) => {
-	const found = readShape(spot, source, 'release.uninstall.wait', {strategy});
-	return found === null ? null : {wait: found.strategy, waitForJobs: null};
+const readUninstallWaitSection: ConfigReader<WaitSettings> = (field, source) => {
+	const values = readConfigSection(field, source, 'release.uninstall.wait', {strategy: readWaitStrategySetting});
+	return values === null ? null : {wait: values.strategy, waitForJobs: null};
 };
 
-const history: Reader<Pick<PolicySection, 'historyMax'>> = (spot, source) => {
-	const found = readShape(spot, source, 'release.history', {max: written(readCount)});
-	return found === null ? null : {historyMax: found.max};
+const readHistorySection: ConfigReader<Pick<PolicySection, 'historyMax'>> = (field, source) => {
+	const values = readConfigSection(field, source, 'release.history', {max: withConfigLocation(readConfigCount)});
+	return values === null ? null : {historyMax: values.max};
 };
 
-const section = {timeout, chart_hooks: hooks, wait, history};
+const commonSettingReaders = {timeout: readTimeoutSetting, chart_hooks: readNoHooksSetting, wait: readWaitSection, history: readHistorySection};
 
-type Found = {
+type ParsedSettings = {
 	readonly timeout: PolicySection['timeout'];
 	readonly chart_hooks: PolicySection['noHooks'];
-	readonly wait: Wait | null;
+	readonly wait: WaitSettings | null;
 	readonly history?: Pick<PolicySection, 'historyMax'> | null;
 	readonly cleanup_on_failure?: PolicySection['cleanupOnFail'];
 	readonly on_failure?: PolicySection['onFailure'];
 };
 
-const sectionOf = (found: Found | null): PolicySection => found === null
-	? noSection
+const toPolicySection = (values: ParsedSettings | null): PolicySection => values === null
+	? emptyPolicySection
 	: {
-		...noSection,
-		timeout: found.timeout,
-		noHooks: found.chart_hooks,
-		...found.wait,
-		...found.history,
-		cleanupOnFail: found.cleanup_on_failure ?? null,
-		onFailure: found.on_failure ?? null,
+		...emptyPolicySection,
+		timeout: values.timeout,
+		noHooks: values.chart_hooks,
+		...values.wait,
+		...values.history,
+		cleanupOnFail: values.cleanup_on_failure ?? null,
+		onFailure: values.on_failure ?? null,
 	};
 
-const rollback: Reader<PolicySection> = (spot, source) => sectionOf(readShape(spot, source, 'release.rollback', {...section, cleanup_on_failure: cleanup}));
+const readRollbackSection: ConfigReader<PolicySection> = (field, source) => toPolicySection(readConfigSection(field, source, 'release.rollback', {...commonSettingReaders, cleanup_on_failure: readCleanupSetting}));
 
-const uninstall: Reader<PolicySection> = (spot, source) => sectionOf(readShape(spot, source, 'release.uninstall', {timeout, chart_hooks: hooks, wait: uninstallWait}));
+const readUninstallSection: ConfigReader<PolicySection> = (field, source) => toPolicySection(readConfigSection(field, source, 'release.uninstall', {timeout: readTimeoutSetting, chart_hooks: readNoHooksSetting, wait: readUninstallWaitSection}));
 
-const upgrade: Reader<PolicySection> = (spot, source) => sectionOf(readShape(spot, source, 'release.upgrade', {...section, on_failure: onFailure, cleanup_on_failure: cleanup}));
+const readUpgradeSection: ConfigReader<PolicySection> = (field, source) => toPolicySection(readConfigSection(field, source, 'release.upgrade', {...commonSettingReaders, on_failure: readOnFailureSetting, cleanup_on_failure: readCleanupSetting}));
 
 /** Shared by the `release` section, named policies and `releases` entries. */
-export const treeReaders = {
-	...section, rollback, uninstall, upgrade,
+export const policyTreeReaders = {
+	...commonSettingReaders, rollback: readRollbackSection, uninstall: readUninstallSection, upgrade: readUpgradeSection,
 } as const;
 
-type FoundTree = Found & {readonly rollback: PolicySection | null; readonly uninstall: PolicySection | null; readonly upgrade: PolicySection | null};
+type ParsedPolicyTree = ParsedSettings & {readonly rollback: PolicySection | null; readonly uninstall: PolicySection | null; readonly upgrade: PolicySection | null};
 
-export const treeOf = (found: FoundTree): PolicyTree => ({
-	wide: sectionOf(found),
-	rollback: found.rollback ?? noSection,
-	uninstall: found.uninstall ?? noSection,
-	upgrade: found.upgrade ?? noSection,
+export const toPolicyTree = (values: ParsedPolicyTree): PolicyTree => ({
+	wide: toPolicySection(values),
+	rollback: values.rollback ?? emptyPolicySection,
+	uninstall: values.uninstall ?? emptyPolicySection,
+	upgrade: values.upgrade ?? emptyPolicySection,
 });
 
 /** Reads the `release` section, which sets the defaults for all releases. */
-export const readRelease: Reader<PolicyTree> = (spot, source) => {
-	const found = readShape(spot, source, 'release', treeReaders);
-	return found === null ? null : treeOf(found);
+export const readReleaseDefaults: ConfigReader<PolicyTree> = (field, source) => {
+	const values = readConfigSection(field, source, 'release', policyTreeReaders);
+	return values === null ? null : toPolicyTree(values);
 };

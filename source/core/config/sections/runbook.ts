@@ -1,31 +1,31 @@
 import type {TeamNote, TeamNotes} from '../../runbook/team-note.ts';
-import {suggest} from '../../text/suggest.ts';
-import {listOf, readEntries, readFilled, readLine, readShape, type Reader} from '../read.ts';
+import {suggestClosestMatch} from '../../text/suggest.ts';
+import {createListReader, readConfigEntries, readNonEmptyString, readSingleLineString, readConfigSection, type ConfigReader} from '../read.ts';
 
-const teamNote: Reader<TeamNote> = (spot, source) => {
-	const before = source.count();
-	const found = readShape(spot, source, 'runbook.ROW', {note: readFilled, links: listOf(readLine), commands: listOf(readLine)});
-	if (found === null) {
+const readTeamNote: ConfigReader<TeamNote> = (field, source) => {
+	const previousErrorCount = source.count();
+	const values = readConfigSection(field, source, 'runbook.ROW', {note: readNonEmptyString, links: createListReader(readSingleLineString), commands: createListReader(readSingleLineString)});
+	if (values === null) {
 		return null;
 	}
 
-	const {note} = found;
-	const [links, commands] = [found.links ?? [], found.commands ?? []];
-	const isSilent = note === null && links.length === 0 && commands.length === 0;
-	return isSilent && source.count() === before ? source.fault(spot.at, `${spot.name} is empty: add a note, links or commands`) : {note, links, commands};
+	const {note} = values;
+	const [links, commands] = [values.links ?? [], values.commands ?? []];
+	const isEmpty = note === null && links.length === 0 && commands.length === 0;
+	return isEmpty && source.count() === previousErrorCount ? source.fault(field.at, `${field.name} is empty: add a note, links or commands`) : {note, links, commands};
 };
 
 /** Reads the team's notes, keyed by runbook rule ID. */
-export const readRunbook: Reader<TeamNotes> = (spot, source) => {
+export const readRunbookSection: ConfigReader<TeamNotes> = (field, source) => {
 	const notes = new Map<string, TeamNote>();
-	for (const {key, keyAt, value} of readEntries(spot, source) ?? []) {
+	for (const {key, keyAt, value} of readConfigEntries(field, source) ?? []) {
 		if (!source.rows.includes(key)) {
-			const meant = suggest(key, source.rows);
-			source.fault(keyAt, `unknown runbook rule ${JSON.stringify(key)}. ${meant === null ? 'Run `helm-triage runbook` to list the rules' : `Did you mean ${meant}?`}`);
+			const suggestion = suggestClosestMatch(key, source.rows);
+			source.fault(keyAt, `unknown runbook rule ${JSON.stringify(key)}. ${suggestion === null ? 'Run `helm-triage runbook` to list the rules' : `Did you mean ${suggestion}?`}`);
 			continue;
 		}
 
-		const note = teamNote(value, source);
+		const note = readTeamNote(value, source);
 		if (note !== null) {
 			notes.set(key, note);
 		}

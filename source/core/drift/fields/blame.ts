@@ -1,28 +1,28 @@
-import {latest, millisecondsOf} from '../../ledger/times.ts';
+import {findMaxOrNull, parseTimestamp} from '../../ledger/times.ts';
 import type {FieldPath} from '../path.ts';
-import type {Blame} from '../types.ts';
-import type {ManagedEntry} from './types.ts';
-import {writerWords} from './writers.ts';
+import type {FieldOwner} from '../types.ts';
+import type {ManagedFieldsEntry} from './types.ts';
+import {describeFieldManager} from './writers.ts';
 
-const blamed = (entry: ManagedEntry): Blame => ({
+const toFieldOwner = (entry: ManagedFieldsEntry): FieldOwner => ({
 	manager: entry.manager === '' ? null : entry.manager,
 	operation: entry.operation === '' ? null : entry.operation,
 	subresource: entry.subresource,
 	time: entry.time,
-	words: writerWords(entry),
+	label: describeFieldManager(entry),
 });
 
-const timeOf = (entry: ManagedEntry): number => millisecondsOf(entry.time) ?? 0;
+const getEntryTimeMs = (entry: ManagedFieldsEntry): number => parseTimestamp(entry.time) ?? 0;
 
 /** Returns the entry that best satisfies the predicates, in order of priority. The newest entry wins ties. */
-const first = (entries: readonly ManagedEntry[], ...ranks: ReadonlyArray<(entry: ManagedEntry) => boolean>): ManagedEntry | undefined => entries.toSorted((a, b) => {
-	for (const rank of ranks) {
-		if (rank(a) !== rank(b)) {
-			return rank(a) ? -1 : 1;
+const pickPreferredEntry = (entries: readonly ManagedFieldsEntry[], ...predicates: ReadonlyArray<(entry: ManagedFieldsEntry) => boolean>): ManagedFieldsEntry | undefined => entries.toSorted((a, b) => {
+	for (const predicate of predicates) {
+		if (predicate(a) !== predicate(b)) {
+			return predicate(a) ? -1 : 1;
 		}
 	}
 
-	return timeOf(b) - timeOf(a);
+	return getEntryTimeMs(b) - getEntryTimeMs(a);
 })[0];
 
 /**
@@ -32,20 +32,20 @@ const first = (entries: readonly ManagedEntry[], ...ranks: ReadonlyArray<(entry:
  * The best guess is the most recent other manager of a sibling field. Managers that wrote before the release was last
  * applied are ruled out, because that apply would have restored the field.
  */
-const suspect = (entries: readonly ManagedEntry[], path: FieldPath, ours: string | null): Blame | null => {
-	const beside = (entry: ManagedEntry, around: FieldPath): boolean => entry.owns(around) || entry.ownsBelow(around);
+const guessFieldRemover = (entries: readonly ManagedFieldsEntry[], path: FieldPath, releaseManager: string | null): FieldOwner | null => {
+	const ownsWithin = (entry: ManagedFieldsEntry, ancestor: FieldPath): boolean => entry.owns(ancestor) || entry.ownsBelow(ancestor);
 	for (let length = path.length - 1; length > 0; length--) {
-		const around = path.slice(0, length);
-		const near = entries.filter(entry => beside(entry, around));
-		if (near.length === 0) {
+		const ancestor = path.slice(0, length);
+		const nearbyEntries = entries.filter(entry => ownsWithin(entry, ancestor));
+		if (nearbyEntries.length === 0) {
 			continue;
 		}
 
-		const since = latest(entries.filter(({manager}) => manager === ours).map(({time}) => millisecondsOf(time)));
-		const found = first(near.filter(entry => entry.manager !== ours
+		const since = findMaxOrNull(entries.filter(({manager}) => manager === releaseManager).map(({time}) => parseTimestamp(time)));
+		const found = pickPreferredEntry(nearbyEntries.filter(entry => entry.manager !== releaseManager
 			&& (entry.subresource === null || entry.subresource === 'scale')
-			&& (since === null || millisecondsOf(entry.time) === null || timeOf(entry) >= since)));
-		return found === undefined ? null : {...blamed(found), words: `perhaps ${writerWords(found) ?? found.manager}`};
+			&& (since === null || parseTimestamp(entry.time) === null || getEntryTimeMs(entry) >= since)));
+		return found === undefined ? null : {...toFieldOwner(found), label: `perhaps ${describeFieldManager(found) ?? found.manager}`};
 	}
 
 	return null;
@@ -55,7 +55,7 @@ const suspect = (entries: readonly ManagedEntry[], path: FieldPath, ours: string
  * Maps a Secret's `data` key to its `stringData` key. A manager that applies `stringData` server-side owns that field,
  * even though the value is served under `data` (verified on Kubernetes 1.37.2).
  */
-const textBehind = (path: FieldPath): FieldPath | null => path[0] === 'data' && path.length === 2 ? ['stringData', path[1]!] : null;
+const toStringDataPath = (path: FieldPath): FieldPath | null => path[0] === 'data' && path.length === 2 ? ['stringData', path[1]!] : null;
 
 /**
  * Finds the field manager responsible for a live value, or returns null if there is no candidate.
@@ -66,18 +66,18 @@ const textBehind = (path: FieldPath): FieldPath | null => path[0] === 'data' && 
  *
  * A removed field has no owner, so the result is a guess and is labeled as one (`perhaps kubectl edit`).
  */
-export const blameOf = (entries: readonly ManagedEntry[], path: FieldPath, ours: string | null = 'helm'): Blame | null => {
+export const findFieldOwner = (entries: readonly ManagedFieldsEntry[], path: FieldPath, releaseManager: string | null = 'helm'): FieldOwner | null => {
 	// A Secret's stringData is served as data, so the owner of the data key is responsible for the live value.
 	const served: FieldPath = ['data', ...path.slice(1)];
 	if (path[0] === 'stringData' && path.length > 1 && entries.some(entry => entry.owns(served))) {
-		return blameOf(entries, served, ours);
+		return findFieldOwner(entries, served, releaseManager);
 	}
 
-	const isForeign = (entry: ManagedEntry): boolean => entry.manager !== ours;
-	const holder = first(entries.filter(entry => entry.owns(path)), ({operation}) => operation === 'Update', isForeign)
-		?? first(entries.filter(entry => path.length > 0 && entry.ownsBelow(path)), isForeign);
-	const text = textBehind(path);
-	const author = text === null ? undefined : first(entries.filter(entry => isForeign(entry) && entry.owns(text)));
-	const found = author !== undefined && (holder === undefined || timeOf(author) >= timeOf(holder)) ? author : holder;
-	return found === undefined ? suspect(entries, path, ours) : blamed(found);
+	const isOtherManager = (entry: ManagedFieldsEntry): boolean => entry.manager !== releaseManager;
+	const owner = pickPreferredEntry(entries.filter(entry => entry.owns(path)), ({operation}) => operation === 'Update', isOtherManager)
+		?? pickPreferredEntry(entries.filter(entry => path.length > 0 && entry.ownsBelow(path)), isOtherManager);
+	const stringDataPath = toStringDataPath(path);
+	const stringDataOwner = stringDataPath === null ? undefined : pickPreferredEntry(entries.filter(entry => isOtherManager(entry) && entry.owns(stringDataPath)));
+	const found = stringDataOwner !== undefined && (owner === undefined || getEntryTimeMs(stringDataOwner) >= getEntryTimeMs(owner)) ? stringDataOwner : owner;
+	return found === undefined ? guessFieldRemover(entries, path, releaseManager) : toFieldOwner(found);
 };

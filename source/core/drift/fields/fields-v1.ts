@@ -1,31 +1,31 @@
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {FieldPath, Segment} from '../path.ts';
-import {identityOf, keysIn, namesOf, type Keys} from './item-keys.ts';
-import {isSameStep, stepInto} from './steps.ts';
+import type {FieldPath, FieldPathSegment} from '../path.ts';
+import {serializeMergeKeys, pickMergeKeys, serializeKeyNames, type MergeKeys} from './item-keys.ts';
+import {isSameSegment, lookupSegment} from './steps.ts';
 
 /** A node in a parsed `fieldsV1` tree. */
 type FieldNode = {
 	/** Whether the field itself is owned, which means it has a `.` entry or no children. */
 	readonly held: boolean;
 	readonly fields: ReadonlyMap<string, FieldNode>;
-	readonly items: ReadonlyArray<readonly [step: Exclude<Segment, string>, node: FieldNode]>;
+	readonly items: ReadonlyArray<readonly [step: Exclude<FieldPathSegment, string>, node: FieldNode]>;
 	/** List items indexed by serialized merge keys, for constant-time lookup. */
 	readonly named: ReadonlyMap<string, FieldNode>;
 	/** One example of each distinct set of merge key names. */
-	readonly samples: ReadonlyMap<string, Keys>;
+	readonly samples: ReadonlyMap<string, MergeKeys>;
 };
 
-export const noFields: FieldNode = {
+export const emptyFieldNode: FieldNode = {
 	held: false, fields: new Map(), items: [], named: new Map(), samples: new Map(),
 };
 
-export const isBranch = ({fields, items}: FieldNode): boolean => fields.size > 0 || items.length > 0;
+export const hasChildFields = ({fields, items}: FieldNode): boolean => fields.size > 0 || items.length > 0;
 
 // Deeper than any real API. The limit prevents a stack overflow on crafted input.
-const deepest = 200;
+const maxFieldDepth = 200;
 
-const parsed = (text: string): JsonValue | undefined => {
+const tryParseJson = (text: string): JsonValue | undefined => {
 	try {
 		return JSON.parse(text) as JsonValue;
 	} catch {
@@ -33,7 +33,7 @@ const parsed = (text: string): JsonValue | undefined => {
 	}
 };
 
-const stepOf = (key: string): Segment | null => {
+const parseFieldsV1Key = (key: string): FieldPathSegment | null => {
 	const rest = key.slice(2);
 	switch (key.slice(0, 2)) {
 		case 'f:': {
@@ -41,12 +41,12 @@ const stepOf = (key: string): Segment | null => {
 		}
 
 		case 'k:': {
-			const keys = parsed(rest);
+			const keys = tryParseJson(rest);
 			return keys !== undefined && isMapping(keys) && Object.keys(keys).length > 0 ? {keys: Object.entries(keys)} : null;
 		}
 
 		case 'v:': {
-			const value = parsed(rest);
+			const value = tryParseJson(rest);
 			return value === undefined ? null : {value};
 		}
 
@@ -66,48 +66,48 @@ const stepOf = (key: string): Segment | null => {
  *
  * Unrecognized keys are skipped along with their children, so that a future format is not misread.
  */
-export const readFieldsV1 = (fields: JsonValue, levels = deepest): FieldNode => {
-	if (!isMapping(fields) || levels === 0) {
-		return noFields;
+export const parseFieldsV1 = (fields: JsonValue, remainingDepth = maxFieldDepth): FieldNode => {
+	if (!isMapping(fields) || remainingDepth === 0) {
+		return emptyFieldNode;
 	}
 
 	const names = Object.keys(fields);
-	const below = new Map<string, FieldNode>();
-	const items: Array<readonly [Exclude<Segment, string>, FieldNode]> = [];
+	const children = new Map<string, FieldNode>();
+	const items: Array<readonly [Exclude<FieldPathSegment, string>, FieldNode]> = [];
 	for (const name of names) {
-		const step = stepOf(name);
+		const step = parseFieldsV1Key(name);
 		if (typeof step === 'string') {
-			below.set(step, readFieldsV1(fields[name]!, levels - 1));
+			children.set(step, parseFieldsV1(fields[name]!, remainingDepth - 1));
 		} else if (step !== null) {
-			items.push([step, readFieldsV1(fields[name]!, levels - 1)]);
+			items.push([step, parseFieldsV1(fields[name]!, remainingDepth - 1)]);
 		}
 	}
 
 	const keyed = items.flatMap(([step, node]) => typeof step === 'object' && 'keys' in step ? [{keys: step.keys, node}] : []);
 	return {
 		held: names.length === 0 || names.includes('.'),
-		fields: below,
+		fields: children,
 		items,
-		named: new Map(keyed.map(({keys, node}) => [identityOf(keys), node])),
-		samples: new Map(keyed.map(({keys}) => [namesOf(keys), keys])),
+		named: new Map(keyed.map(({keys, node}) => [serializeMergeKeys(keys), node])),
+		samples: new Map(keyed.map(({keys}) => [serializeKeyNames(keys), keys])),
 	};
 };
 
 /** Finds the node for a live list item by trying each set of merge keys in use. */
-const nodeOfItem = ({named, samples}: FieldNode, item: JsonValue | undefined): FieldNode | undefined => item === undefined || !isMapping(item)
+const findItemNode = ({named, samples}: FieldNode, item: JsonValue | undefined): FieldNode | undefined => item === undefined || !isMapping(item)
 	? undefined
-	: samples.values().map(keys => named.get(identityOf(keysIn(item, keys)))).find(node => node !== undefined);
+	: samples.values().map(keys => named.get(serializeMergeKeys(pickMergeKeys(item, keys)))).find(node => node !== undefined);
 
-const nodeAt = (node: FieldNode, asked: Segment, around: JsonValue): FieldNode | undefined => {
-	if (typeof asked === 'string') {
-		return node.fields.get(asked);
+const findChildNode = (node: FieldNode, segment: FieldPathSegment, parent: JsonValue): FieldNode | undefined => {
+	if (typeof segment === 'string') {
+		return node.fields.get(segment);
 	}
 
-	const found = typeof asked === 'object'
-		? ('keys' in asked ? node.named.get(identityOf(asked.keys)) : undefined)
-		: nodeOfItem(node, isList(around) ? around[asked] : undefined);
-	const isSettled = typeof asked === 'object' && 'keys' in asked && node.samples.size === 1 && node.samples.has(namesOf(asked.keys));
-	return found ?? (isSettled ? undefined : node.items.find(([step]) => isSameStep(step, asked, around))?.[1]);
+	const found = typeof segment === 'object'
+		? ('keys' in segment ? node.named.get(serializeMergeKeys(segment.keys)) : undefined)
+		: findItemNode(node, isList(parent) ? parent[segment] : undefined);
+	const isIndexConclusive = typeof segment === 'object' && 'keys' in segment && node.samples.size === 1 && node.samples.has(serializeKeyNames(segment.keys));
+	return found ?? (isIndexConclusive ? undefined : node.items.find(([step]) => isSameSegment(step, segment, parent))?.[1]);
 };
 
 /**
@@ -115,23 +115,23 @@ const nodeAt = (node: FieldNode, asked: Segment, around: JsonValue): FieldNode |
  *
  * If merge keys match several items, such as a Service port without its protocol, the first match is followed.
  */
-export const nodesAlong = (root: FieldNode, path: FieldPath, live: JsonValue): readonly FieldNode[] => {
+export const findNodesAlongPath = (root: FieldNode, path: FieldPath, live: JsonValue): readonly FieldNode[] => {
 	const nodes = [root];
-	let around: JsonValue = live;
-	for (const asked of path) {
-		const next = nodeAt(nodes.at(-1)!, asked, around);
+	let parent: JsonValue = live;
+	for (const segment of path) {
+		const next = findChildNode(nodes.at(-1)!, segment, parent);
 		if (next === undefined) {
 			break;
 		}
 
 		nodes.push(next);
-		around = stepInto(around, asked)?.value ?? null;
+		parent = lookupSegment(parent, segment)?.value ?? null;
 	}
 
 	return nodes;
 };
 
-export const heldPaths = (node: FieldNode, path: FieldPath = []): readonly FieldPath[] => [
+export const listOwnedPaths = (node: FieldNode, path: FieldPath = []): readonly FieldPath[] => [
 	...node.held && path.length > 0 ? [path] : [],
-	...[...node.fields, ...node.items].flatMap(([step, inner]) => heldPaths(inner, [...path, step])),
+	...[...node.fields, ...node.items].flatMap(([step, inner]) => listOwnedPaths(inner, [...path, step])),
 ];

@@ -1,5 +1,5 @@
 import type {FieldPath} from '../path.ts';
-import type {ManagedEntry} from './types.ts';
+import type {ManagedFieldsEntry} from './types.ts';
 
 /** Helm's field manager name for both `Apply` and `Update` (verified on Helm 3.22.0 and 4.3.1). */
 export const helmManager = 'helm';
@@ -10,17 +10,17 @@ export const helmManager = 'helm';
  *
  * `storedPaths` are the leaf paths of the stored document.
  */
-export const oursOf = (entries: readonly ManagedEntry[], storedPaths: readonly FieldPath[]): string | null => {
-	const own = entries.filter(({subresource}) => subresource === null);
-	if (own.some(({manager}) => manager === helmManager)) {
+export const findReleaseManager = (entries: readonly ManagedFieldsEntry[], storedPaths: readonly FieldPath[]): string | null => {
+	const mainEntries = entries.filter(({subresource}) => subresource === null);
+	if (mainEntries.some(({manager}) => manager === helmManager)) {
 		return helmManager;
 	}
 
-	const held = new Map<string, number>();
-	for (const {manager, owns} of own) {
-		held.set(manager, (held.get(manager) ?? 0) + storedPaths.filter(path => owns(path)).length);
+	const ownedCounts = new Map<string, number>();
+	for (const {manager, owns} of mainEntries) {
+		ownedCounts.set(manager, (ownedCounts.get(manager) ?? 0) + storedPaths.filter(path => owns(path)).length);
 	}
 
-	const most = Math.max(0, ...held.values());
-	return most === 0 ? null : [...held].find(([, count]) => count === most)![0];
+	const maxCount = Math.max(0, ...ownedCounts.values());
+	return maxCount === 0 ? null : [...ownedCounts].find(([, count]) => count === maxCount)![0];
 };

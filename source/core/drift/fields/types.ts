@@ -1,7 +1,7 @@
 import type {FieldPath} from '../path.ts';
 
 /** An entry of `metadata.managedFields`, with methods for querying its `fieldsV1` set. */
-export type ManagedEntry = {
+export type ManagedFieldsEntry = {
 	readonly manager: string;
 	/** `Apply` or `Update`, as reported by the server. */
 	readonly operation: string;

@@ -1,14 +1,14 @@
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt} from '../fields/steps.ts';
-import type {Fold, FoldContext} from '../fold.ts';
-import type {RawChange} from '../types.ts';
-import {holdersOf} from './holders-of.ts';
-import {isLeftOut} from './shapes/is-empty.ts';
-import {placeOf} from './shapes/place-of.ts';
+import {lookupField} from '../fields/steps.ts';
+import type {Normalizer, NormalizerContext} from '../fold.ts';
+import type {FieldDifference} from '../types.ts';
+import {findOwningManagers} from './holders-of.ts';
+import {isEquivalentToOmitted} from './shapes/is-empty.ts';
+import {findSchemaNode} from './shapes/place-of.ts';
 
 /** Fields that the API server or a Kubernetes controller assigns once, keyed by `group/kind`. */
-const fields: Readonly<Record<string, readonly string[]>> = {
+const allocatedFieldsByKind: Readonly<Record<string, readonly string[]>> = {
 	'/Service': ['spec.clusterIP', 'spec.clusterIPs', 'spec.clusterIPs.[]', 'spec.ipFamilies', 'spec.ipFamilies.[]', 'spec.ipFamilyPolicy', 'spec.ports.[].nodePort', 'spec.healthCheckNodePort'],
 	'/PersistentVolumeClaim': ['spec.volumeName', 'spec.storageClassName', 'spec.volumeAttributesClassName'],
 	'/PersistentVolume': ['spec.claimRef', 'spec.claimRef.uid', 'spec.claimRef.resourceVersion', 'spec.claimRef.apiVersion', 'spec.claimRef.kind', 'spec.nodeAffinity'],
@@ -24,7 +24,7 @@ const jobLabels = ['batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/jo
 const isJobLabel = (shape: readonly string[]): boolean => ['spec.selector.matchLabels', 'metadata.labels', 'spec.template.metadata.labels'].some(path =>
 	jobLabels.some(label => shape.join('.') === `${path}.${label}`));
 
-const finalizers: Readonly<Record<string, readonly string[]>> = {
+const systemFinalizersByKind: Readonly<Record<string, readonly string[]>> = {
 	'/PersistentVolumeClaim': ['kubernetes.io/pvc-protection'],
 	'/PersistentVolume': ['kubernetes.io/pv-protection', 'external-attacher', 'external-provisioner.volume.kubernetes.io/finalizer'],
 	'/Service': ['service.kubernetes.io/load-balancer-cleanup'],
@@ -33,45 +33,45 @@ const finalizers: Readonly<Record<string, readonly string[]>> = {
 	'apiextensions.k8s.io/CustomResourceDefinition': ['customresourcecleanup.apiextensions.k8s.io'],
 };
 
-const isGuard = (key: string, shape: readonly string[], live: JsonValue): boolean => {
+const isSystemFinalizer = (key: string, shape: readonly string[], live: JsonValue): boolean => {
 	const values = isList(live) ? live : [live];
 	return shape[0] === 'metadata' && shape[1] === 'finalizers' && values.length > 0 && values.every(value =>
-		typeof value === 'string' && ((finalizers[key] ?? []).includes(value) || (key === '/PersistentVolume' && value.startsWith('external-attacher/'))));
+		typeof value === 'string' && ((systemFinalizersByKind[key] ?? []).includes(value) || (key === '/PersistentVolume' && value.startsWith('external-attacher/'))));
 };
 
 /** Whether the value consists only of the labels that Kubernetes generates for a Job's pods. */
-const isJobPart = (shape: readonly string[], live: JsonValue): boolean => isJobLabel(shape)
-	|| (isMapping(live) && Object.entries(live).length > 0 && Object.entries(live).every(([name, inner]) => isJobPart([...shape, name], inner)));
+const hasOnlyJobLabels = (shape: readonly string[], live: JsonValue): boolean => isJobLabel(shape)
+	|| (isMapping(live) && Object.entries(live).length > 0 && Object.entries(live).every(([name, inner]) => hasOnlyJobLabels([...shape, name], inner)));
 
 /** A Namespace spec contains nothing but the `kubernetes` finalizer. */
-const isNamespacePart = (live: JsonValue): boolean => live === 'kubernetes'
-	|| (isList(live) && live.length > 0 && live.every(isNamespacePart))
-	|| (isMapping(live) && Object.keys(live).length === 1 && isNamespacePart(live['finalizers'] ?? null));
+const isDefaultNamespaceSpec = (live: JsonValue): boolean => live === 'kubernetes'
+	|| (isList(live) && live.length > 0 && live.every(isDefaultNamespaceSpec))
+	|| (isMapping(live) && Object.keys(live).length === 1 && isDefaultNamespaceSpec(live['finalizers'] ?? null));
 
-const isOfKind = ({live}: RawChange, {group, kind, shape, desired}: FoldContext): boolean => {
+const isAllocatedField = ({live}: FieldDifference, {group, kind, shape, desired}: NormalizerContext): boolean => {
 	const key = `${group}/${kind}`;
-	if (isGuard(key, shape, live)) {
+	if (isSystemFinalizer(key, shape, live)) {
 		return true;
 	}
 
 	if (key === 'batch/Job') {
-		return valueAt(desired, ['spec', 'manualSelector'])?.value !== true && isJobPart(shape, live);
+		return lookupField(desired, ['spec', 'manualSelector'])?.value !== true && hasOnlyJobLabels(shape, live);
 	}
 
-	if (!(fields[key] ?? []).includes(shape.join('.'))) {
+	if (!(allocatedFieldsByKind[key] ?? []).includes(shape.join('.'))) {
 		return false;
 	}
 
-	return key === '/Namespace' ? (shape[0] === 'metadata' ? live === valueAt(desired, ['metadata', 'name'])?.value : isNamespacePart(live)) : true;
+	return key === '/Namespace' ? (shape[0] === 'metadata' ? live === lookupField(desired, ['metadata', 'name'])?.value : isDefaultNamespaceSpec(live)) : true;
 };
 
-const controllers: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'cloud-controller-manager', 'csi-provisioner', 'external-provisioner']);
+const controlPlaneManagers: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'cloud-controller-manager', 'csi-provisioner', 'external-provisioner']);
 
 /** Whether the field has an owner other than the release's field manager and the control plane. */
-const isForeign = ({path}: RawChange, context: FoldContext): boolean => holdersOf(context, path).some(({manager}) => manager !== context.ours && !controllers.has(manager));
+const hasThirdPartyOwner = ({path}: FieldDifference, context: NormalizerContext): boolean => findOwningManagers(context, path).some(({manager}) => manager !== context.releaseManager && !controlPlaneManagers.has(manager));
 
 /** Every Namespace gets its name label and finalizer, regardless of who created it. */
-const isForced = ({group, kind}: FoldContext): boolean => group === '' && kind === 'Namespace';
+const isNamespaceKind = ({group, kind}: NormalizerContext): boolean => group === '' && kind === 'Namespace';
 
 /**
  * Ignores values that the cluster assigns: IP addresses, node ports, volume bindings, default classes, Job labels and
@@ -79,12 +79,12 @@ const isForced = ({group, kind}: FoldContext): boolean => group === '' && kind =
  *
  * A value owned by another field manager was set deliberately and is not ignored.
  */
-export const allocated: Fold = {
+export const allocatedValueNormalizer: Normalizer = {
 	code: 'allocated',
 	kind: 'meaning',
 	reason(change, context) {
-		const place = placeOf(context.group, context.kind, context.shape);
-		const isStored = change.change === 'missing' || (change.change === 'changed' && (place?.part !== 'field' || !isLeftOut(place.shape, change.stored)));
-		return !isStored && isOfKind(change, context) && (isForced(context) || !isForeign(change, context)) ? 'the cluster assigns this value' : null;
+		const schemaNode = findSchemaNode(context.group, context.kind, context.shape);
+		const isStored = change.change === 'missing' || (change.change === 'changed' && (schemaNode?.part !== 'field' || !isEquivalentToOmitted(schemaNode.shape, change.stored)));
+		return !isStored && isAllocatedField(change, context) && (isNamespaceKind(context) || !hasThirdPartyOwner(change, context)) ? 'the cluster assigns this value' : null;
 	},
 };

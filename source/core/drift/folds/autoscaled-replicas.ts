@@ -1,17 +1,17 @@
-import {valueAt} from '../fields/steps.ts';
-import type {ManagedEntry} from '../fields/types.ts';
-import type {Fold} from '../fold.ts';
-import {holdersOf} from './holders-of.ts';
+import {lookupField} from '../fields/steps.ts';
+import type {ManagedFieldsEntry} from '../fields/types.ts';
+import type {Normalizer} from '../fold.ts';
+import {findOwningManagers} from './holders-of.ts';
 
 /**
  * The HorizontalPodAutoscaler is matched separately: it writes to the scale subresource as `kube-controller-manager`
  * (verified on Kubernetes 1.37.2).
  */
-const autoscalers = /^(?:keda|kube-downscaler|.*autoscaler)/v;
+const autoscalerManagerPattern = /^(?:keda|kube-downscaler|.*autoscaler)/v;
 
-const isAutoscaler = ({manager, subresource}: ManagedEntry): boolean => (manager === 'kube-controller-manager' && subresource === 'scale') || autoscalers.test(manager);
+const isAutoscaler = ({manager, subresource}: ManagedFieldsEntry): boolean => (manager === 'kube-controller-manager' && subresource === 'scale') || autoscalerManagerPattern.test(manager);
 
-const mayScaleToZero = ({manager}: ManagedEntry): boolean => /^(?:keda|kube-downscaler)/v.test(manager);
+const mayScaleToZero = ({manager}: ManagedFieldsEntry): boolean => /^(?:keda|kube-downscaler)/v.test(manager);
 
 /**
  * Ignores the replica count if an autoscaler targets the workload or owns the field.
@@ -19,7 +19,7 @@ const mayScaleToZero = ({manager}: ManagedEntry): boolean => /^(?:keda|kube-down
  * Manual scaling is still drift. So is a count of zero, which disables a HorizontalPodAutoscaler, unless it was set by
  * an autoscaler that supports scaling to zero.
  */
-export const autoscaledReplicas: Fold = {
+export const autoscaledReplicasNormalizer: Normalizer = {
 	code: 'autoscaled-replicas',
 	kind: 'owner',
 	reason({change, live, path}, context) {
@@ -27,11 +27,11 @@ export const autoscaledReplicas: Fold = {
 			return null;
 		}
 
-		const {ours, kind, surroundings, desired} = context;
-		const name = valueAt(desired, ['metadata', 'name'])?.value;
-		const scaler = typeof name === 'string' ? surroundings.scaledByAutoscaler(kind, name) : null;
-		const others = holdersOf(context, path).filter(({manager}) => manager !== ours);
-		const isScaled = others.length === 0 ? scaler !== null : others.every(entry => isAutoscaler(entry));
-		return isScaled && (live > 0 || others.some(entry => mayScaleToZero(entry))) ? `${scaler ?? 'an autoscaler'} sets the number of replicas` : null;
+		const {releaseManager, kind, clusterContext, desired} = context;
+		const name = lookupField(desired, ['metadata', 'name'])?.value;
+		const scaler = typeof name === 'string' ? clusterContext.scaledByAutoscaler(kind, name) : null;
+		const otherOwners = findOwningManagers(context, path).filter(({manager}) => manager !== releaseManager);
+		const isScaled = otherOwners.length === 0 ? scaler !== null : otherOwners.every(entry => isAutoscaler(entry));
+		return isScaled && (live > 0 || otherOwners.some(entry => mayScaleToZero(entry))) ? `${scaler ?? 'an autoscaler'} sets the number of replicas` : null;
 	},
 };

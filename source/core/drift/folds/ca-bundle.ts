@@ -1,20 +1,20 @@
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt} from '../fields/steps.ts';
-import type {Fold, FoldContext} from '../fold.ts';
-import type {RawChange} from '../types.ts';
-import {holdersOf} from './holders-of.ts';
+import {lookupField} from '../fields/steps.ts';
+import type {Normalizer, NormalizerContext} from '../fold.ts';
+import type {FieldDifference} from '../types.ts';
+import {findOwningManagers} from './holders-of.ts';
 
-const places: ReadonlyMap<string, readonly string[]> = new Map([
+const caBundlePathsByKind: ReadonlyMap<string, readonly string[]> = new Map([
 	['admissionregistration.k8s.io/MutatingWebhookConfiguration', ['webhooks.[].clientConfig.caBundle']],
 	['admissionregistration.k8s.io/ValidatingWebhookConfiguration', ['webhooks.[].clientConfig.caBundle']],
 	['apiextensions.k8s.io/CustomResourceDefinition', ['spec.conversion.webhook.clientConfig.caBundle', 'spec.conversion.webhookClientConfig.caBundle']],
 	['apiregistration.k8s.io/APIService', ['spec.caBundle']],
 ]);
 
-const injectors = /cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/v;
+const caInjectorManagerPattern = /cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/v;
 
-const asks: readonly string[] = [
+const caInjectionAnnotations: readonly string[] = [
 	'cert-manager.io/inject-ca-from',
 	'cert-manager.io/inject-ca-from-secret',
 	'cert-manager.io/inject-apiserver-ca',
@@ -24,17 +24,17 @@ const asks: readonly string[] = [
 	'service.alpha.openshift.io/inject-cabundle',
 ];
 
-const annotated = (object: JsonValue): boolean => {
-	const annotations = valueAt(object, ['metadata', 'annotations'])?.value ?? null;
-	return isMapping(annotations) && asks.some(name => Object.hasOwn(annotations, name));
+const hasCaInjectionAnnotation = (object: JsonValue): boolean => {
+	const annotations = lookupField(object, ['metadata', 'annotations'])?.value ?? null;
+	return isMapping(annotations) && caInjectionAnnotations.some(name => Object.hasOwn(annotations, name));
 };
 
 /** Charts use an empty value or a base64-encoded newline as the placeholder for an injected bundle. */
-const placeholders: ReadonlySet<JsonValue> = new Set([null, '', 'Cg==', 'Cgo=']);
+const caBundlePlaceholders: ReadonlySet<JsonValue> = new Set([null, '', 'Cg==', 'Cgo=']);
 
-const isInjected = ({stored, path}: RawChange, context: FoldContext): boolean => placeholders.has(stored)
-	|| annotated(context.desired)
-	|| holdersOf(context, path).some(({manager}) => injectors.test(manager));
+const isCaBundleInjected = ({stored, path}: FieldDifference, context: NormalizerContext): boolean => caBundlePlaceholders.has(stored)
+	|| hasCaInjectionAnnotation(context.desired)
+	|| findOwningManagers(context, path).some(({manager}) => caInjectorManagerPattern.test(manager));
 
 /**
  * Ignores a CA bundle injected at runtime, for example by cert-manager, OpenShift or a chart's certificate Job.
@@ -42,11 +42,11 @@ const isInjected = ({stored, path}: RawChange, context: FoldContext): boolean =>
  * Applies only if the chart has a placeholder or an injection annotation, or if an injector owns the field. A bundle
  * that was removed or manually replaced is drift.
  */
-export const caBundle: Fold = {
+export const caBundleNormalizer: Normalizer = {
 	code: 'ca-bundle',
 	kind: 'owner',
-	reason: (change, context) => (places.get(`${context.group}/${context.kind}`) ?? []).includes(context.shape.join('.'))
-		&& change.live !== null && change.live !== '' && isInjected(change, context)
+	reason: (change, context) => (caBundlePathsByKind.get(`${context.group}/${context.kind}`) ?? []).includes(context.shape.join('.'))
+		&& change.live !== null && change.live !== '' && isCaBundleInjected(change, context)
 		? 'the CA bundle is injected at runtime'
 		: null,
 };

@@ -1,16 +1,16 @@
 import {isMapping} from '../../record/json-kinds.ts';
-import {sameValue} from '../../record/same-value.ts';
+import {isJsonEqual} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {Fold} from '../fold.ts';
+import type {Normalizer} from '../fold.ts';
 
-const filledIn: Readonly<Record<string, JsonValue>> = {
+const claimTemplateDefaults: Readonly<Record<string, JsonValue>> = {
 	apiVersion: 'v1',
 	kind: 'PersistentVolumeClaim',
 	'spec.volumeMode': 'Filesystem',
 };
 
 /** Ignores the type fields, volume mode and status that the API server adds to `volumeClaimTemplates`. */
-export const claimTemplates: Fold = {
+export const volumeClaimTemplatesNormalizer: Normalizer = {
 	code: 'claim-templates',
 	kind: 'meaning',
 	reason({change, stored, live}, {group, kind, shape}) {
@@ -24,8 +24,8 @@ export const claimTemplates: Fold = {
 		}
 
 		const name = rest.join('.');
-		const isFilled = (change === 'extra' || stored === null || stored === '') && Object.hasOwn(filledIn, name) && live === filledIn[name];
-		const isSpec = name === 'spec' && change === 'extra' && isMapping(live) && sameValue(live, {volumeMode: 'Filesystem'});
-		return isFilled || isSpec ? 'the API server adds this to every entry in volumeClaimTemplates' : null;
+		const isDefaulted = (change === 'extra' || stored === null || stored === '') && Object.hasOwn(claimTemplateDefaults, name) && live === claimTemplateDefaults[name];
+		const isDefaultSpec = name === 'spec' && change === 'extra' && isMapping(live) && isJsonEqual(live, {volumeMode: 'Filesystem'});
+		return isDefaulted || isDefaultSpec ? 'the API server adds this to every entry in volumeClaimTemplates' : null;
 	},
 };

@@ -1,7 +1,7 @@
 import {isMapping} from '../../record/json-kinds.ts';
-import type {Fold} from '../fold.ts';
+import type {Normalizer} from '../fold.ts';
 
-const notes: Readonly<Record<string, readonly string[]>> = {
+const controllerAnnotationsByKind: Readonly<Record<string, readonly string[]>> = {
 	'apps/Deployment': ['deployment.kubernetes.io/revision', 'deployment.kubernetes.io/revision-history'],
 	'apps/ReplicaSet': ['deployment.kubernetes.io/revision', 'deployment.kubernetes.io/desired-replicas', 'deployment.kubernetes.io/max-replicas'],
 	'apps/DaemonSet': ['deprecated.daemonset.template.generation'],
@@ -23,7 +23,7 @@ const notes: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Ignores annotations added by controllers. `kubectl.kubernetes.io/restartedAt` is excluded because a user sets it. */
-export const controllerNotes: Fold = {
+export const controllerAnnotationsNormalizer: Normalizer = {
 	code: 'controller-notes',
 	kind: 'owner',
 	reason({change, live}, {group, kind, shape}) {
@@ -32,8 +32,8 @@ export const controllerNotes: Fold = {
 			return null;
 		}
 
-		const known = notes[`${group}/${kind}`] ?? [];
+		const known = controllerAnnotationsByKind[`${group}/${kind}`] ?? [];
 		const names = name === undefined && isMapping(live) ? Object.keys(live) : [name ?? ''];
-		return names.length > 0 && names.every(one => known.includes(one)) ? 'a Kubernetes controller manages this annotation' : null;
+		return names.length > 0 && names.every(annotation => known.includes(annotation)) ? 'a Kubernetes controller manages this annotation' : null;
 	},
 };

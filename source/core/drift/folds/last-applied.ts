@@ -1,7 +1,7 @@
-import type {Fold} from '../fold.ts';
+import type {Normalizer} from '../fold.ts';
 
 /** Ignores kubectl's last-applied annotation, which Helm never writes (verified on Helm 3.22.0 and 4.3.1). */
-export const lastApplied: Fold = {
+export const lastAppliedNormalizer: Normalizer = {
 	code: 'last-applied',
 	kind: 'owner',
 	reason({change}, {shape}) {

@@ -1,6 +1,6 @@
-import type {Fold} from '../fold.ts';
-import {isTabled, rootTypeOf} from './shapes/kinds.ts';
-import {hasField, placeOf} from './shapes/place-of.ts';
+import type {Normalizer} from '../fold.ts';
+import {isSchemaVersion, findGoType} from './shapes/kinds.ts';
+import {hasSchemaField, findSchemaNode} from './shapes/place-of.ts';
 
 /**
  * Ignores stored fields that are not in the schema, often because of wrong indentation. With client-side apply, the API
@@ -9,7 +9,7 @@ import {hasField, placeOf} from './shapes/place-of.ts';
  *
  * Applies to the API versions in the Kubernetes 1.37.2 schema, and to the metadata of any resource.
  */
-export const unknownField: Fold = {
+export const unknownFieldNormalizer: Normalizer = {
 	code: 'unknown-field',
 	kind: 'meaning',
 	reason({change}, {group, apiVersion, kind, shape}) {
@@ -18,10 +18,10 @@ export const unknownField: Fold = {
 			return null;
 		}
 
-		const above = shape.slice(0, -1);
-		const holder = above.length === 0 ? null : placeOf(group, kind, above)?.shape.value ?? null;
-		const type = above.length === 0 ? rootTypeOf(group, kind) : (holder?.form === 'struct' ? holder.type : null);
-		return type !== null && (isTabled(apiVersion) || type === 'ObjectMeta') && !hasField(type, name)
+		const parentPath = shape.slice(0, -1);
+		const parentSchema = parentPath.length === 0 ? null : findSchemaNode(group, kind, parentPath)?.shape.value ?? null;
+		const type = parentPath.length === 0 ? findGoType(group, kind) : (parentSchema?.form === 'struct' ? parentSchema.type : null);
+		return type !== null && (isSchemaVersion(apiVersion) || type === 'ObjectMeta') && !hasSchemaField(type, name)
 			? `${kind} has no such field, so the API server drops it`
 			: null;
 	},

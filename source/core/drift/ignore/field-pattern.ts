@@ -1,36 +1,36 @@
 import {isList, isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {placeAt} from '../fields/steps.ts';
-import type {Segment} from '../path.ts';
+import {resolveFieldPath} from '../fields/steps.ts';
+import type {FieldPathSegment} from '../path.ts';
 
 /** A JSON Pointer token (a key or an index), or a selector that matches a list item by merge keys or by value. */
-type PatternStep =
+type PatternSegment =
 	| {readonly kind: 'token'; readonly text: string}
 	| {readonly kind: 'keys'; readonly keys: ReadonlyArray<readonly [name: string, value: string]>}
 	| {readonly kind: 'value'; readonly text: string};
 
-type ItemStep = Exclude<PatternStep, {readonly kind: 'token'}>;
+type ItemSelector = Exclude<PatternSegment, {readonly kind: 'token'}>;
 
 /** A path from an ignore rule, as written and as parsed. An empty path selects the whole resource. */
-export type FieldPattern = {readonly text: string; readonly steps: readonly PatternStep[]};
+export type FieldPattern = {readonly text: string; readonly steps: readonly PatternSegment[]};
 
 /** On failure, `why` completes a sentence whose subject is the invalid pattern. */
-type ReadPattern = {readonly ok: true; readonly value: FieldPattern} | {readonly ok: false; readonly why: string};
+type FieldPatternResult = {readonly ok: true; readonly value: FieldPattern} | {readonly ok: false; readonly why: string};
 
-const wrong = (why: string): ReadPattern => ({ok: false, why});
+const rejectPattern = (why: string): FieldPatternResult => ({ok: false, why});
 
 /** In RFC 6901, `~0` escapes a tilde and `~1` a slash. Any other use of `~` is invalid. */
-const readPointer = (text: string): ReadPattern => {
-	const stray = /~(?![01])/v.exec(text);
-	return stray === null
+const parseJsonPointer = (text: string): FieldPatternResult => {
+	const invalidEscape = /~(?![01])/v.exec(text);
+	return invalidEscape === null
 		? {ok: true, value: {text, steps: text.split('/').slice(1).map(token => ({kind: 'token', text: token.replaceAll('~1', '/').replaceAll('~0', '~')}))}}
-		: wrong(`has an invalid ~ escape at character ${stray.index + 1}; use ~0 for a tilde or ~1 for a slash`);
+		: rejectPattern(`has an invalid ~ escape at character ${invalidEscape.index + 1}; use ~0 for a tilde or ~1 for a slash`);
 };
 
 /** Matches the first segment of a dotted field path. */
-const grammar = /^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/v;
+const pathSegmentPattern = /^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/v;
 
-const unquoted = (text: string): string | null => {
+const parseQuotedKey = (text: string): string | null => {
 	try {
 		return JSON.parse(text) as string;
 	} catch {
@@ -38,29 +38,29 @@ const unquoted = (text: string): string | null => {
 	}
 };
 
-const readKeys = (text: string): PatternStep => ({
+const parseKeySelector = (text: string): PatternSegment => ({
 	kind: 'keys',
 	keys: text.split(/,(?=[^,=]+=)/v).map(pair => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)] as const),
 });
 
 /** Parses a path in the format of the drift output: `spec.template.spec.containers[name=api].image`. */
-const readOwnPath = (text: string): ReadPattern => {
+const parseDottedPath = (text: string): FieldPatternResult => {
 	if (/^\$[.\[]/v.test(text)) {
-		return wrong('looks like JSONPath, which is not supported; use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)');
+		return rejectPattern('looks like JSONPath, which is not supported; use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)');
 	}
 
-	const steps: PatternStep[] = [];
+	const steps: PatternSegment[] = [];
 	let rest = text;
 	while (rest !== '') {
-		const found = grammar.exec(rest);
+		const found = pathSegmentPattern.exec(rest);
 		const {dot, key, quoted, position, item, keys} = found?.groups ?? {};
-		const token = quoted === undefined ? key ?? position : unquoted(quoted);
+		const token = quoted === undefined ? key ?? position : parseQuotedKey(quoted);
 		const isMisplacedDot = key !== undefined && (dot === '') !== (steps.length === 0);
 		if (found === null || token === null || isMisplacedDot) {
-			return wrong(`is invalid at character ${text.length - rest.length + 1}; use a JSON Pointer (/spec/replicas) or a path from the drift output`);
+			return rejectPattern(`is invalid at character ${text.length - rest.length + 1}; use a JSON Pointer (/spec/replicas) or a path from the drift output`);
 		}
 
-		steps.push(token === undefined ? (keys === undefined ? {kind: 'value', text: item!} : readKeys(keys)) : {kind: 'token', text: token});
+		steps.push(token === undefined ? (keys === undefined ? {kind: 'value', text: item!} : parseKeySelector(keys)) : {kind: 'token', text: token});
 		rest = rest.slice(found[0].length);
 	}
 
@@ -68,29 +68,29 @@ const readOwnPath = (text: string): ReadPattern => {
 };
 
 /** Parses an RFC 6901 JSON Pointer, as used by Argo CD and Flux, or a path in the format of the drift output. */
-export const readFieldPattern = (text: string): ReadPattern => text === '' || text.startsWith('/') ? readPointer(text) : readOwnPath(text);
+export const parseFieldPattern = (text: string): FieldPatternResult => text === '' || text.startsWith('/') ? parseJsonPointer(text) : parseDottedPath(text);
 
-const printed = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
+const formatSelectorValue = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
 
-const hasKeys = (item: JsonValue, keys: ReadonlyArray<readonly [string, string]>): boolean => isMapping(item)
-	&& keys.every(([name, value]) => Object.hasOwn(item, name) && printed(item[name]!) === value);
+const matchesKeySelector = (item: JsonValue, keys: ReadonlyArray<readonly [string, string]>): boolean => isMapping(item)
+	&& keys.every(([name, value]) => Object.hasOwn(item, name) && formatSelectorValue(item[name]!) === value);
 
-const isNamed = (item: JsonValue, step: ItemStep): boolean => step.kind === 'keys' ? hasKeys(item, step.keys) : printed(item) === step.text;
+const matchesItemSelector = (item: JsonValue, step: ItemSelector): boolean => step.kind === 'keys' ? matchesKeySelector(item, step.keys) : formatSelectorValue(item) === step.text;
 
 /** Returns the index of the list item that a pattern segment selects, or -1. */
-const positionIn = (list: readonly JsonValue[], step: PatternStep): number => {
+const findIndexByPattern = (list: readonly JsonValue[], step: PatternSegment): number => {
 	if (step.kind !== 'token') {
-		return list.findIndex(item => isNamed(item, step));
+		return list.findIndex(item => matchesItemSelector(item, step));
 	}
 
 	return /^(?:0|[1-9]\d*)$/v.test(step.text) && Number(step.text) < list.length ? Number(step.text) : -1;
 };
 
 /** The stored and live values of one field. A side is null if the field is missing there. */
-export type BothSides = {readonly stored: JsonValue; readonly live: JsonValue};
+export type StoredAndLive = {readonly stored: JsonValue; readonly live: JsonValue};
 
-const positionOf = (side: JsonValue, segment: Segment): number => {
-	const position = placeAt(side, [segment])?.[0];
+const findIndexBySegment = (side: JsonValue, segment: FieldPathSegment): number => {
+	const position = resolveFieldPath(side, [segment])?.[0];
 	return typeof position === 'number' ? position : -1;
 };
 
@@ -100,27 +100,27 @@ const positionOf = (side: JsonValue, segment: Segment): number => {
  * An index refers to the stored list, and to the live list only if it is out of range in the stored one. It can
  * therefore select an added item, but never two items at once.
  */
-export const namesSegment = (step: PatternStep, segment: Segment, {stored, live}: BothSides): boolean => {
+export const matchesPathSegment = (step: PatternSegment, segment: FieldPathSegment, {stored, live}: StoredAndLive): boolean => {
 	if (typeof segment === 'string') {
 		return step.kind === 'token' && step.text === segment;
 	}
 
 	const [storedList, liveList] = [stored, live].map(side => isList(side) ? side : []) as [readonly JsonValue[], readonly JsonValue[]];
-	const [storedAt, liveAt] = [positionOf(stored, segment), positionOf(live, segment)];
+	const [storedIndex, liveIndex] = [findIndexBySegment(stored, segment), findIndexBySegment(live, segment)];
 	if (step.kind !== 'token') {
-		return [storedList[storedAt], liveList[liveAt]].some(item => item !== undefined && isNamed(item, step));
+		return [storedList[storedIndex], liveList[liveIndex]].some(item => item !== undefined && matchesItemSelector(item, step));
 	}
 
-	const position = positionIn(storedList, step);
-	return position === -1 ? storedAt === -1 && liveAt !== -1 && positionIn(liveList, step) === liveAt : position === storedAt;
+	const position = findIndexByPattern(storedList, step);
+	return position === -1 ? storedIndex === -1 && liveIndex !== -1 && findIndexByPattern(liveList, step) === liveIndex : position === storedIndex;
 };
 
 /** Returns the value that a pattern selects, or null if there is none. */
-export const standsAt = (root: JsonValue, steps: readonly PatternStep[]): {readonly value: JsonValue} | null => {
+export const lookupPattern = (root: JsonValue, steps: readonly PatternSegment[]): {readonly value: JsonValue} | null => {
 	let value = root;
 	for (const step of steps) {
 		if (isList(value)) {
-			const position = positionIn(value, step);
+			const position = findIndexByPattern(value, step);
 			if (position === -1) {
 				return null;
 			}
@@ -136,23 +136,23 @@ export const standsAt = (root: JsonValue, steps: readonly PatternStep[]): {reado
 	return {value};
 };
 
-const isNothing = (value: JsonValue): boolean => value === null || (typeof value === 'object' && Object.keys(value).length === 0);
+const isNullOrEmpty = (value: JsonValue): boolean => value === null || (typeof value === 'object' && Object.keys(value).length === 0);
 
 /** Returns a copy without the field that a pattern selects, or null if nothing remains. */
-export const without = (value: JsonValue, [step, ...rest]: readonly PatternStep[]): JsonValue => {
+export const omitPattern = (value: JsonValue, [step, ...rest]: readonly PatternSegment[]): JsonValue => {
 	if (step === undefined) {
 		return null;
 	}
 
 	if (isList(value)) {
-		const position = positionIn(value, step);
+		const position = findIndexByPattern(value, step);
 		if (position === -1) {
 			return value;
 		}
 
-		const inner = without(value[position]!, rest);
-		const left = isNothing(inner) ? value.toSpliced(position, 1) : value.with(position, inner);
-		return isNothing(left) ? null : left;
+		const inner = omitPattern(value[position]!, rest);
+		const remaining = isNullOrEmpty(inner) ? value.toSpliced(position, 1) : value.with(position, inner);
+		return isNullOrEmpty(remaining) ? null : remaining;
 	}
 
 	if (step.kind !== 'token' || !isMapping(value) || !Object.hasOwn(value, step.text)) {
@@ -160,7 +160,7 @@ export const without = (value: JsonValue, [step, ...rest]: readonly PatternStep[
 	}
 
 	const {[step.text]: found = null, ...others} = value;
-	const inner = without(found, rest);
-	const left = isNothing(inner) ? others : {...others, [step.text]: inner};
-	return isNothing(left) ? null : left;
+	const inner = omitPattern(found, rest);
+	const remaining = isNullOrEmpty(inner) ? others : {...others, [step.text]: inner};
+	return isNullOrEmpty(remaining) ? null : remaining;
 };

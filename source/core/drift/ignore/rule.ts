@@ -1,11 +1,11 @@
-import {sameValue} from '../../record/same-value.ts';
+import {isJsonEqual} from '../../record/same-value.ts';
 import {matchesGlob, type Glob} from '../../text/glob.ts';
-import {stepInto} from '../fields/steps.ts';
-import type {RawChange} from '../types.ts';
-import {namesSegment, without, type BothSides, type FieldPattern} from './field-pattern.ts';
+import {lookupSegment} from '../fields/steps.ts';
+import type {FieldDifference} from '../types.ts';
+import {matchesPathSegment, omitPattern, type StoredAndLive, type FieldPattern} from './field-pattern.ts';
 
 /** Null matches anything. An empty group is the core group; an empty namespace matches cluster-scoped resources. */
-export type RuleTarget = {readonly group: Glob | null; readonly kind: Glob | null; readonly namespace: Glob | null; readonly name: Glob | null};
+export type IgnoreRuleTarget = {readonly group: Glob | null; readonly kind: Glob | null; readonly namespace: Glob | null; readonly name: Glob | null};
 
 /** A `drift.ignore` entry from the config file. */
 export type IgnoreRule = {
@@ -13,15 +13,15 @@ export type IgnoreRule = {
 	readonly number: number;
 	/** The line on which the rule begins, starting at 1. */
 	readonly line: number;
-	readonly target: RuleTarget;
+	readonly target: IgnoreRuleTarget;
 	readonly paths: readonly FieldPattern[];
 	/** The explanation given in the config file, if any. */
 	readonly reason: string | null;
 };
 
-export type RuleObject = {readonly group: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
+export type IgnoreRuleSubject = {readonly group: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
 
-export const isFor = ({target}: IgnoreRule, {group, kind, namespace, name}: RuleObject): boolean => matchesGlob(target.group, group)
+export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: IgnoreRuleSubject): boolean => matchesGlob(target.group, group)
 	&& matchesGlob(target.kind, kind)
 	&& matchesGlob(target.namespace, namespace ?? '')
 	&& matchesGlob(target.name, name);
@@ -30,9 +30,9 @@ export const isFor = ({target}: IgnoreRule, {group, kind, namespace, name}: Rule
  * `around` if the pattern covers the whole difference, `inside` with the remaining segments if it covers part of it,
  * and null if they do not overlap.
  */
-type Lie = 'around' | {readonly inside: FieldPattern['steps']} | null;
+type PatternOverlap = 'around' | {readonly inside: FieldPattern['steps']} | null;
 
-const lieOf = ({steps}: FieldPattern, {path}: RawChange, object: BothSides): Lie => {
+const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldDifference, object: StoredAndLive): PatternOverlap => {
 	let {stored, live} = object;
 	for (const [index, segment] of path.entries()) {
 		const step = steps[index];
@@ -40,12 +40,12 @@ const lieOf = ({steps}: FieldPattern, {path}: RawChange, object: BothSides): Lie
 			return 'around';
 		}
 
-		if (!namesSegment(step, segment, {stored, live})) {
+		if (!matchesPathSegment(step, segment, {stored, live})) {
 			return null;
 		}
 
-		stored = stepInto(stored, segment)?.value ?? null;
-		live = stepInto(live, segment)?.value ?? null;
+		stored = lookupSegment(stored, segment)?.value ?? null;
+		live = lookupSegment(live, segment)?.value ?? null;
 	}
 
 	return steps.length === path.length ? 'around' : {inside: steps.slice(path.length)};
@@ -57,23 +57,23 @@ const lieOf = ({steps}: FieldPattern, {path}: RawChange, object: BothSides): Lie
  * A rule covers its paths and everything below them. A larger difference, such as a missing map, is ignored if both
  * sides are equal after removing the paths of all rules.
  */
-export const ruleFor = (rules: readonly IgnoreRule[], change: RawChange, object: BothSides): IgnoreRule | null => {
+export const findIgnoreRule = (rules: readonly IgnoreRule[], change: FieldDifference, object: StoredAndLive): IgnoreRule | null => {
 	let {stored, live} = change;
-	let first: IgnoreRule | null = null;
-	for (const {rule, pattern} of rules.flatMap(one => one.paths.map(path => ({rule: one, pattern: path})))) {
-		const lie = lieOf(pattern, change, object);
-		if (lie === 'around') {
-			return first ?? rule;
+	let firstMatch: IgnoreRule | null = null;
+	for (const {rule, pattern} of rules.flatMap(candidate => candidate.paths.map(path => ({rule: candidate, pattern: path})))) {
+		const overlap = getPatternOverlap(pattern, change, object);
+		if (overlap === 'around') {
+			return firstMatch ?? rule;
 		}
 
-		const left = lie === null ? null : {stored: without(stored, lie.inside), live: without(live, lie.inside)};
-		if (left === null || (sameValue(left.stored, stored) && sameValue(left.live, live))) {
+		const remaining = overlap === null ? null : {stored: omitPattern(stored, overlap.inside), live: omitPattern(live, overlap.inside)};
+		if (remaining === null || (isJsonEqual(remaining.stored, stored) && isJsonEqual(remaining.live, live))) {
 			continue;
 		}
 
-		first ??= rule;
-		({stored, live} = left);
+		firstMatch ??= rule;
+		({stored, live} = remaining);
 	}
 
-	return first !== null && sameValue(stored, live) ? first : null;
+	return firstMatch !== null && isJsonEqual(stored, live) ? firstMatch : null;
 };

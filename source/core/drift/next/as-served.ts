@@ -6,7 +6,7 @@ import type {JsonValue} from '../../record/types.ts';
  * Encodes a Secret's `stringData` into `data` as the API server does, overriding keys of the same name (verified on
  * Kubernetes 1.37.2). Other documents are returned unchanged.
  */
-export const asServed = (document: JsonValue): JsonValue => {
+export const encodeStringData = (document: JsonValue): JsonValue => {
 	if (!isMapping(document) || document['kind'] !== 'Secret') {
 		return document;
 	}

@@ -1,35 +1,35 @@
 import type {JsonValue} from '../../record/types.ts';
-import {isSameStep, valueAt} from '../fields/steps.ts';
-import {printPath, type FieldPath} from '../path.ts';
-import {nameOf} from './claims.ts';
-import type {Conflict} from './conflicts.ts';
+import {isSameSegment, lookupField} from '../fields/steps.ts';
+import {formatFieldPath, type FieldPath} from '../path.ts';
+import {formatFieldManager} from './claims.ts';
+import type {PredictedConflict} from './conflicts.ts';
 
 /** Whether one path is a prefix of the other, resolving list items against the live resource. */
-const isOnTheWay = (one: FieldPath, other: FieldPath, live: JsonValue): boolean => {
-	const shared = Math.min(one.length, other.length);
-	return one.slice(0, shared).every((step, index) => isSameStep(step, other[index]!, valueAt(live, other.slice(0, index))?.value ?? null));
+const isOverlappingLivePath = (path: FieldPath, otherPath: FieldPath, live: JsonValue): boolean => {
+	const sharedLength = Math.min(path.length, otherPath.length);
+	return path.slice(0, sharedLength).every((step, index) => isSameSegment(step, otherPath[index]!, lookupField(live, otherPath.slice(0, index))?.value ?? null));
 };
 
-const prefixes = (path: FieldPath): readonly string[] => path.map((_step, index) => printPath(path.slice(0, index + 1)));
+const listPathPrefixes = (path: FieldPath): readonly string[] => path.map((_step, index) => formatFieldPath(path.slice(0, index + 1)));
 
 /**
  * Creates a function that explains why the apply fails for a given field. It cites a conflict that overlaps the field
  * if there is one, and otherwise the resource's first conflict.
  */
-export const createConflictReason = (conflicts: readonly Conflict[], live: JsonValue): ((path: FieldPath) => string) => {
+export const createConflictExplainer = (conflicts: readonly PredictedConflict[], live: JsonValue): ((path: FieldPath) => string) => {
 	// Index the conflicts by path, because a ConfigMap can have thousands of conflicting keys.
-	const held = new Map(conflicts.toReversed().map(conflict => [printPath(conflict.path), conflict]));
-	const within = new Map(conflicts.toReversed().flatMap(conflict => prefixes(conflict.path).map(prefix => [prefix, conflict] as const)));
-	const isPlain = (path: FieldPath): boolean => path.every(step => typeof step === 'string');
+	const conflictsByPath = new Map(conflicts.toReversed().map(conflict => [formatFieldPath(conflict.path), conflict]));
+	const conflictsByPrefix = new Map(conflicts.toReversed().flatMap(conflict => listPathPrefixes(conflict.path).map(prefix => [prefix, conflict] as const)));
+	const hasOnlyMapKeys = (path: FieldPath): boolean => path.every(step => typeof step === 'string');
 	return path => {
-		const texts = prefixes(path);
-		const found = within.get(texts.at(-1) ?? '') ?? texts.map(text => held.get(text)).find(conflict => conflict !== undefined);
-		const own = found ?? (isPlain(path) ? undefined : conflicts.find(conflict => isOnTheWay(conflict.path, path, live)));
-		if (own !== undefined) {
-			return `Owned by ${nameOf(own.entry)}, so server-side apply fails with a conflict.`;
+		const pathPrefixes = listPathPrefixes(path);
+		const found = conflictsByPrefix.get(pathPrefixes.at(-1) ?? '') ?? pathPrefixes.map(text => conflictsByPath.get(text)).find(conflict => conflict !== undefined);
+		const overlapping = found ?? (hasOnlyMapKeys(path) ? undefined : conflicts.find(conflict => isOverlappingLivePath(conflict.path, path, live)));
+		if (overlapping !== undefined) {
+			return `Owned by ${formatFieldManager(overlapping.entry)}, so server-side apply fails with a conflict.`;
 		}
 
-		const {entry, path: other} = conflicts[0]!;
-		return `Server-side apply fails for the whole resource with a conflict: ${printPath(other)} is owned by ${nameOf(entry)}.`;
+		const {entry, path: otherPath} = conflicts[0]!;
+		return `Server-side apply fails for the whole resource with a conflict: ${formatFieldPath(otherPath)} is owned by ${formatFieldManager(entry)}.`;
 	};
 };

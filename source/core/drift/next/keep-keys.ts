@@ -1,16 +1,16 @@
 import {isMapping} from '../../record/json-kinds.ts';
-import {covers} from '../../record/same-value.ts';
+import {isJsonSuperset} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt} from '../fields/steps.ts';
+import {lookupField} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import {podSpecOf} from './pod-spec.ts';
+import {getPodSpecPath} from './pod-spec.ts';
 
-const isVolume = (wanted: JsonValue, path: FieldPath): boolean => {
-	const podSpec = podSpecOf(wanted);
+const isVolumePath = (desired: JsonValue, path: FieldPath): boolean => {
+	const podSpec = getPodSpecPath(desired);
 	return podSpec !== null && path.length === podSpec.length + 2 && path[podSpec.length] === 'volumes' && podSpec.every((step, index) => path[index] === step);
 };
 
-const isStrategy = (wanted: JsonValue, path: FieldPath): boolean => isMapping(wanted) && wanted['kind'] === 'Deployment' && path.length === 2 && path[0] === 'spec' && path[1] === 'strategy';
+const isDeploymentStrategyPath = (desired: JsonValue, path: FieldPath): boolean => isMapping(desired) && desired['kind'] === 'Deployment' && path.length === 2 && path[0] === 'spec' && path[1] === 'strategy';
 
 /**
  * Whether a client-side patch drops the keys of this map that are not in the manifest. Deployment strategies and Pod
@@ -19,12 +19,12 @@ const isStrategy = (wanted: JsonValue, path: FieldPath): boolean => isMapping(wa
  * Verified on Helm 3.22.0 and 4.3.1: if a `configMap` volume was manually changed to `emptyDir`, the patch removes
  * `emptyDir`, whereas server-side apply keeps both sources and is rejected.
  */
-export const keepsKeys = (wanted: JsonValue, live: JsonValue, path: FieldPath): boolean => {
-	if (!isVolume(wanted, path) && !isStrategy(wanted, path)) {
+export const usesRetainKeys = (desired: JsonValue, live: JsonValue, path: FieldPath): boolean => {
+	if (!isVolumePath(desired, path) && !isDeploymentStrategyPath(desired, path)) {
 		return false;
 	}
 
-	const want = valueAt(wanted, path)?.value ?? null;
-	const have = valueAt(live, path);
-	return have !== null && !covers(have.value, want);
+	const desiredValue = lookupField(desired, path)?.value ?? null;
+	const liveField = lookupField(live, path);
+	return liveField !== null && !isJsonSuperset(liveField.value, desiredValue);
 };

@@ -1,6 +1,6 @@
-import type {WriteMethod} from './types.ts';
+import type {HelmApplyMethod} from './types.ts';
 
-type MethodFacts = {
+type ApplyMethodFacts = {
 	/** The major version of the Helm binary, or null if none was found. */
 	readonly major: number | null;
 	/** The latest revision's `apply_method`. Null for records written by Helm 3, which does not set it. */
@@ -12,9 +12,9 @@ type MethodFacts = {
 };
 
 /** `migrates` is true if Helm first converts its client-side field ownership to server-side ownership. */
-type PlannedMethod = {readonly method: WriteMethod | null; readonly migrates: boolean};
+type PredictedApplyMethod = {readonly method: HelmApplyMethod | null; readonly migrates: boolean};
 
-const methodOf = (major: number | null, recorded: string | null): WriteMethod | null => {
+const selectApplyMethod = (major: number | null, recorded: string | null): HelmApplyMethod | null => {
 	if (recorded !== 'ssa') {
 		return 'csa';
 	}
@@ -32,7 +32,7 @@ const methodOf = (major: number | null, recorded: string | null): WriteMethod | 
  * A rollback always migrates client-side field ownership. An upgrade does so only if the deployed revision was applied
  * client-side (`performRollback` and `releasingUpgrade` in 4.3.1).
  */
-export const plannedMethods = ({major, last, deployed, target}: MethodFacts): {readonly upgrade: PlannedMethod; readonly rollback: PlannedMethod} => ({
-	upgrade: {method: methodOf(major, last), migrates: deployed !== 'ssa'},
-	rollback: {method: methodOf(major, target), migrates: true},
+export const predictApplyMethods = ({major, last, deployed, target}: ApplyMethodFacts): {readonly upgrade: PredictedApplyMethod; readonly rollback: PredictedApplyMethod} => ({
+	upgrade: {method: selectApplyMethod(major, last), migrates: deployed !== 'ssa'},
+	rollback: {method: selectApplyMethod(major, target), migrates: true},
 });

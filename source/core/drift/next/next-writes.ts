@@ -1,97 +1,97 @@
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt} from '../fields/steps.ts';
+import {lookupField} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {Outcome, RawChange} from '../types.ts';
-import {asServed} from './as-served.ts';
-import {createConflictReason} from './conflict-reason.ts';
-import {conflictsOf} from './conflicts.ts';
-import {immutableRefusal, sealedChange} from './refused-immutable.ts';
-import {requestRefusal} from './refused-requests.ts';
-import {ruleRefusal} from './refused-rules.ts';
-import {unionRefusal} from './refused-unions.ts';
-import {settler} from './settle.ts';
-import type {Write, WriteContext, WriteMethod} from './types.ts';
-import {isSame} from './wanted.ts';
-import {wholeObject} from './whole-object.ts';
+import type {ApplyOutcome, FieldDifference} from '../types.ts';
+import {encodeStringData} from './as-served.ts';
+import {createConflictExplainer} from './conflict-reason.ts';
+import {predictConflicts} from './conflicts.ts';
+import {validateImmutableFields, validateImmutableChange} from './refused-immutable.ts';
+import {validateResourceRequests} from './refused-requests.ts';
+import {validateKindConstraints} from './refused-rules.ts';
+import {validateExclusiveFields} from './refused-unions.ts';
+import {createApplySimulator} from './settle.ts';
+import type {RevisionApply, ApplyContext, HelmApplyMethod} from './types.ts';
+import {areLookupsEqual} from './wanted.ts';
+import {predictResourceOutcome} from './whole-object.ts';
 
 /** The predicted effect of the next upgrade and of a rollback on a difference. */
-export type NextWrites = {readonly upgrade: Outcome; readonly rollback: Outcome};
+export type ApplyPredictions = {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
 
-type Judge = (change: RawChange) => Outcome;
+type OutcomePredictor = (change: FieldDifference) => ApplyOutcome;
 
-const outcome = (word: Outcome['outcome'], reason: string): Outcome => ({outcome: word, reason});
+const createOutcome = (status: ApplyOutcome['outcome'], reason: string): ApplyOutcome => ({outcome: status, reason});
 
 /** Maps a Secret's `stringData` path to the `data` path under which the API server returns it. */
-export const servedPath = (path: FieldPath, document: JsonValue): FieldPath => path[0] === 'stringData' && isMapping(document) && document['kind'] === 'Secret'
+export const toLivePath = (path: FieldPath, document: JsonValue): FieldPath => path[0] === 'stringData' && isMapping(document) && document['kind'] === 'Secret'
 	? ['data', ...path.slice(1)]
 	: path;
 
 /** Returns why the API server would reject the resulting resource, or null. Only built-in kinds are checked. */
-export const refusalOf = (method: WriteMethod, write: Write, context: WriteContext): string | null => {
+export const predictValidationError = (method: HelmApplyMethod, write: RevisionApply, context: ApplyContext): string | null => {
 	if (!context.typed) {
 		return null;
 	}
 
-	const wanted = asServed(write.desired);
-	const settle = settler(method, write, context);
-	const after = (path: FieldPath): ReturnType<typeof settle>['after'] => settle(path).after;
-	return immutableRefusal(wanted, context.live)
-		?? unionRefusal(wanted, context.live, after)
-		?? requestRefusal(wanted, context.live, after)
-		?? ruleRefusal(wanted, context.live, after);
+	const desired = encodeStringData(write.desired);
+	const simulate = createApplySimulator(method, write, context);
+	const after = (path: FieldPath): ReturnType<typeof simulate>['after'] => simulate(path).after;
+	return validateImmutableFields(desired, context.live)
+		?? validateExclusiveFields(desired, context.live, after)
+		?? validateResourceRequests(desired, context.live, after)
+		?? validateKindConstraints(desired, context.live, after);
 };
 
-const judgeBy = (method: WriteMethod, write: Write, context: WriteContext): Judge => {
-	const whole = wholeObject(write, context);
-	if (whole !== null) {
-		return () => whole;
+const createMethodPredictor = (method: HelmApplyMethod, write: RevisionApply, context: ApplyContext): OutcomePredictor => {
+	const resourceOutcome = predictResourceOutcome(write, context);
+	if (resourceOutcome !== null) {
+		return () => resourceOutcome;
 	}
 
 	// Without managedFields, ownership is unknown and any field could conflict.
-	const isBlind = method === 'ssa' && context.entries.length === 0;
-	const conflicts = method === 'ssa' && !write.forced ? conflictsOf(write, context) : [];
-	const conflictReason = createConflictReason(conflicts, context.live);
-	const refusal = refusalOf(method, write, context);
-	const settle = settler(method, write, context);
-	const wanted = asServed(write.desired);
+	const isOwnershipUnknown = method === 'ssa' && context.entries.length === 0;
+	const conflicts = method === 'ssa' && !write.forced ? predictConflicts(write, context) : [];
+	const explainConflict = createConflictExplainer(conflicts, context.live);
+	const validationError = predictValidationError(method, write, context);
+	const simulate = createApplySimulator(method, write, context);
+	const desired = encodeStringData(write.desired);
 	return change => {
-		const path = servedPath(change.path, write.desired);
+		const path = toLivePath(change.path, write.desired);
 		if (conflicts.length > 0) {
-			return outcome('fails', conflictReason(path));
+			return createOutcome('fails', explainConflict(path));
 		}
 
-		if (refusal !== null) {
-			return outcome('fails', refusal);
+		if (validationError !== null) {
+			return createOutcome('fails', validationError);
 		}
 
-		const {after, reason} = settle(path);
-		if (isBlind && (!write.forced || after === null)) {
-			return outcome('unknown', 'The live resource has no managedFields, so the owner of this field is unknown.');
+		const {after, reason} = simulate(path);
+		if (isOwnershipUnknown && (!write.forced || after === null)) {
+			return createOutcome('unknown', 'The live resource has no managedFields, so the owner of this field is unknown.');
 		}
 
-		if (isSame(after, valueAt(context.live, path))) {
-			return outcome('survives', reason);
+		if (areLookupsEqual(after, lookupField(context.live, path))) {
+			return createOutcome('survives', reason);
 		}
 
 		if (path.length === 0) {
-			return outcome('restored', write.revision === null ? 'The resource is in the chart, so Helm applies it.' : `Revision ${write.revision} includes the resource, so it becomes part of the release again.`);
+			return createOutcome('restored', write.revision === null ? 'The resource is in the chart, so Helm applies it.' : `Revision ${write.revision} includes the resource, so it becomes part of the release again.`);
 		}
 
-		const sealed = context.typed ? sealedChange(wanted, context.live, path, after) : null;
-		return sealed === null ? outcome('restored', reason) : outcome('fails', sealed);
+		const immutableError = context.typed ? validateImmutableChange(desired, context.live, path, after) : null;
+		return immutableError === null ? createOutcome('restored', reason) : createOutcome('fails', immutableError);
 	};
 };
 
-const bothMethods = (write: Write, context: WriteContext): Judge => {
-	const [server, client] = [judgeBy('ssa', write, context), judgeBy('csa', write, context)];
+const createUnknownMethodPredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor => {
+	const [server, client] = [createMethodPredictor('ssa', write, context), createMethodPredictor('csa', write, context)];
 	return change => {
-		const [one, other] = [server(change), client(change)];
-		return one.outcome === other.outcome ? one : outcome('unknown', `No Helm binary was found, and the result depends on the version. Helm 4: ${one.outcome}. Helm 3: ${other.outcome}.`);
+		const [serverOutcome, clientOutcome] = [server(change), client(change)];
+		return serverOutcome.outcome === clientOutcome.outcome ? serverOutcome : createOutcome('unknown', `No Helm binary was found, and the result depends on the version. Helm 4: ${serverOutcome.outcome}. Helm 3: ${clientOutcome.outcome}.`);
 	};
 };
 
-const judgeOf = (write: Write, context: WriteContext): Judge => write.method === null ? bothMethods(write, context) : judgeBy(write.method, write, context);
+const createOutcomePredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor => write.method === null ? createUnknownMethodPredictor(write, context) : createMethodPredictor(write.method, write, context);
 
 /**
  * Creates a function that predicts, for each difference in one resource, whether an upgrade with the same chart or a
@@ -101,16 +101,16 @@ const judgeOf = (write: Write, context: WriteContext): Judge => write.method ===
  * server-side apply conflict or an invalid result, such as a manually added `maxUnavailable` next to the stored
  * `minAvailable`. Helm still applies the release's other resources (verified on Helm 3.22.0 and 4.3.1).
  */
-export const createNextWrites = (context: WriteContext): ((change: RawChange) => NextWrites) => {
-	let judges: {readonly upgrade: Judge; readonly rollback: Judge} | null = null;
+export const createApplyPredictor = (context: ApplyContext): ((change: FieldDifference) => ApplyPredictions) => {
+	let predictors: {readonly upgrade: OutcomePredictor; readonly rollback: OutcomePredictor} | null = null;
 	return change => {
-		judges ??= {
-			upgrade: judgeOf({...context.upgrade, revision: null}, context),
-			rollback: context.rollback === null ? () => outcome('unknown', 'There is no revision to roll back to.') : judgeOf(context.rollback, context),
+		predictors ??= {
+			upgrade: createOutcomePredictor({...context.upgrade, revision: null}, context),
+			rollback: context.rollback === null ? () => createOutcome('unknown', 'There is no revision to roll back to.') : createOutcomePredictor(context.rollback, context),
 		};
-		return {upgrade: judges.upgrade(change), rollback: judges.rollback(change)};
+		return {upgrade: predictors.upgrade(change), rollback: predictors.rollback(change)};
 	};
 };
 
 /** Predicts the upgrade and rollback outcomes for a single difference. */
-export const nextWrites = (change: RawChange, context: WriteContext): NextWrites => createNextWrites(context)(change);
+export const predictApplyOutcomes = (change: FieldDifference, context: ApplyContext): ApplyPredictions => createApplyPredictor(context)(change);

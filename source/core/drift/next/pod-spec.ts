@@ -1,10 +1,10 @@
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt} from '../fields/steps.ts';
+import {lookupField} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
 
 /** Returns null for kinds that have no Pod spec. */
-export const podSpecOf = (document: JsonValue): FieldPath | null => {
+export const getPodSpecPath = (document: JsonValue): FieldPath | null => {
 	const kind = isMapping(document) ? document['kind'] : null;
 	switch (kind) {
 		case 'Deployment':
@@ -31,8 +31,8 @@ export const podSpecOf = (document: JsonValue): FieldPath | null => {
 };
 
 /** Returns the path of each list item that has a `name`. */
-export const namedItems = (document: JsonValue, list: FieldPath): readonly FieldPath[] => {
-	const found = valueAt(document, list)?.value ?? null;
+export const listNamedItemPaths = (document: JsonValue, list: FieldPath): readonly FieldPath[] => {
+	const found = lookupField(document, list)?.value ?? null;
 	return (Array.isArray(found) ? found as readonly JsonValue[] : [])
 		.flatMap(item => isMapping(item) && typeof item['name'] === 'string' ? [[...list, {keys: [['name', item['name']] as const]}]] : []);
 };

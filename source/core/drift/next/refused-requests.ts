@@ -1,12 +1,12 @@
-import {quantityOf} from '../../quantity/quantity.ts';
+import {parseQuantity} from '../../quantity/quantity.ts';
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt, type Found} from '../fields/steps.ts';
-import {printPath, type FieldPath} from '../path.ts';
-import {namedItems, podSpecOf} from './pod-spec.ts';
+import {lookupField, type FieldLookup} from '../fields/steps.ts';
+import {formatFieldPath, type FieldPath} from '../path.ts';
+import {listNamedItemPaths, getPodSpecPath} from './pod-spec.ts';
 
-const namesIn = (document: JsonValue, path: FieldPath): readonly string[] => {
-	const value = valueAt(document, path)?.value ?? null;
+const listResourceNames = (document: JsonValue, path: FieldPath): readonly string[] => {
+	const value = lookupField(document, path)?.value ?? null;
 	return isMapping(value) ? Object.keys(value) : [];
 };
 
@@ -16,14 +16,14 @@ const namesIn = (document: JsonValue, path: FieldPath): readonly string[] => {
  *
  * Verified on Helm 3.22.0 and 4.3.1: `must be less than or equal to memory limit of 64Mi`.
  */
-export const requestRefusal = (wanted: JsonValue, live: JsonValue, after: (path: FieldPath) => Found): string | null => {
-	const podSpec = podSpecOf(wanted);
-	for (const container of podSpec === null ? [] : ['containers', 'initContainers'].flatMap(list => namedItems(wanted, [...podSpec, list]))) {
+export const validateResourceRequests = (desired: JsonValue, live: JsonValue, valueAfterApply: (path: FieldPath) => FieldLookup): string | null => {
+	const podSpec = getPodSpecPath(desired);
+	for (const container of podSpec === null ? [] : ['containers', 'initContainers'].flatMap(list => listNamedItemPaths(desired, [...podSpec, list]))) {
 		const limits = [...container, 'resources', 'limits'];
-		for (const name of new Set([...namesIn(wanted, limits), ...namesIn(live, limits)])) {
-			const [request, limit] = [[...container, 'resources', 'requests', name], [...limits, name]].map(path => quantityOf(after(path)?.value ?? null));
+		for (const name of new Set([...listResourceNames(desired, limits), ...listResourceNames(live, limits)])) {
+			const [request, limit] = [[...container, 'resources', 'requests', name], [...limits, name]].map(path => parseQuantity(valueAfterApply(path)?.value ?? null));
 			if (typeof request === 'bigint' && typeof limit === 'bigint' && request > limit) {
-				return `${printPath(container)} would request more ${name} than its limit, which the API server rejects.`;
+				return `${formatFieldPath(container)} would request more ${name} than its limit, which the API server rejects.`;
 			}
 		}
 	}

@@ -1,28 +1,28 @@
 import {isMapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {valueAt, type Found} from '../fields/steps.ts';
+import {lookupField, type FieldLookup} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {Settle, Write, WriteContext} from './types.ts';
-import {isSame, wantedAt} from './wanted.ts';
+import type {ApplySimulator, RevisionApply, ApplyContext} from './types.ts';
+import {areLookupsEqual, lookupNonNullField} from './wanted.ts';
 
 /** Whether two manifests differ at a path. Lists are compared whole, because a JSON merge patch replaces them. */
-const differAlong = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
-	let [one, other]: [Found, Found] = [{value: before}, {value: after}];
+const differsAtPath = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
+	let [oldField, newField]: [FieldLookup, FieldLookup] = [{value: before}, {value: after}];
 	for (const step of path) {
-		if (one === null || other === null || !isMapping(one.value) || !isMapping(other.value) || typeof step !== 'string') {
+		if (oldField === null || newField === null || !isMapping(oldField.value) || !isMapping(newField.value) || typeof step !== 'string') {
 			break;
 		}
 
-		[one, other] = [valueAt(one.value, [step]), valueAt(other.value, [step])];
+		[oldField, newField] = [lookupField(oldField.value, [step]), lookupField(newField.value, [step])];
 	}
 
-	return !isSame(one, other);
+	return !areLookupsEqual(oldField, newField);
 };
 
 /** For kinds that are not built in, Helm sends only the diff between two manifests and ignores the live state. */
-export const twoManifests = (write: Write, {live}: WriteContext): Settle => {
+export const simulateTwoWayMerge = (write: RevisionApply, {live}: ApplyContext): ApplySimulator => {
 	const original = write.previous ?? (write.revision === null ? write.desired : live);
-	return path => differAlong(original, write.desired, path)
-		? {after: wantedAt(write.desired, path), reason: 'The old and new manifests differ here, so Helm patches this field.'}
-		: {after: valueAt(live, path), reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.'};
+	return path => differsAtPath(original, write.desired, path)
+		? {after: lookupNonNullField(write.desired, path), reason: 'The old and new manifests differ here, so Helm patches this field.'}
+		: {after: lookupField(live, path), reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.'};
 };

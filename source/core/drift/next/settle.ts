@@ -1,9 +1,9 @@
-import {serverSide} from './settle-server-side.ts';
-import {threeWay} from './settle-three-way.ts';
-import {twoManifests} from './settle-two-manifests.ts';
-import type {Settle, Write, WriteContext, WriteMethod} from './types.ts';
+import {simulateServerSideApply} from './settle-server-side.ts';
+import {simulateThreeWayMerge} from './settle-three-way.ts';
+import {simulateTwoWayMerge} from './settle-two-manifests.ts';
+import type {ApplySimulator, RevisionApply, ApplyContext, HelmApplyMethod} from './types.ts';
 
 /** Selects the merge strategy that Helm uses for an apply method and kind (verified on Helm 3.22.0 and 4.3.1). */
-export const settler = (method: WriteMethod, write: Write, context: WriteContext): Settle => method === 'ssa'
-	? serverSide(write, context)
-	: (context.typed ? threeWay(write, context) : twoManifests(write, context));
+export const createApplySimulator = (method: HelmApplyMethod, write: RevisionApply, context: ApplyContext): ApplySimulator => method === 'ssa'
+	? simulateServerSideApply(write, context)
+	: (context.typed ? simulateThreeWayMerge(write, context) : simulateTwoWayMerge(write, context));

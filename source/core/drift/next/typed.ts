@@ -1,7 +1,7 @@
-import {groupOf} from '../../manifest/address.ts';
+import {getApiGroup} from '../../manifest/address.ts';
 
 // From `k8s.io/client-go/kubernetes/scheme` 0.37, which Helm 3.22.0 and 4.3.1 are built with.
-const known: Readonly<Record<string, string>> = {
+const helmSchemeVersions: Readonly<Record<string, string>> = {
 	'': 'v1',
 	'admissionregistration.k8s.io': 'v1 v1alpha1 v1beta1',
 	'apiextensions.k8s.io': 'v1',
@@ -35,8 +35,8 @@ const known: Readonly<Record<string, string>> = {
  * This covers client-go's kinds and v1 CRDs, but not v1beta1 CRDs or APIServices. On Helm 3.22.0 and 4.3.1, a manual
  * edit to an APIService survived a client-side apply, while an edit to a CRD was reverted.
  */
-export const isTyped = (apiVersion: string, kind: string): boolean => {
-	const group = groupOf(apiVersion);
+export const isInHelmScheme = (apiVersion: string, kind: string): boolean => {
+	const group = getApiGroup(apiVersion);
 	const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
-	return Object.hasOwn(known, group) && known[group]!.split(' ').includes(version) && kind !== 'PodSecurityPolicy';
+	return Object.hasOwn(helmSchemeVersions, group) && helmSchemeVersions[group]!.split(' ').includes(version) && kind !== 'PodSecurityPolicy';
 };

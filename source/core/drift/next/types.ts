@@ -1,15 +1,15 @@
 import type {JsonValue} from '../../record/types.ts';
-import type {Found} from '../fields/steps.ts';
-import type {ManagedEntry} from '../fields/types.ts';
+import type {FieldLookup} from '../fields/steps.ts';
+import type {ManagedFieldsEntry} from '../fields/types.ts';
 import type {FieldPath} from '../path.ts';
 
 /** Server-side apply or client-side apply. */
-export type WriteMethod = 'ssa' | 'csa';
+export type HelmApplyMethod = 'ssa' | 'csa';
 
 /** A future Helm apply of one resource. */
-export type PlannedWrite = {
+export type PlannedApply = {
 	/** Null if the Helm version is unknown. An outcome is then predicted only if both methods agree. */
-	readonly method: WriteMethod | null;
+	readonly method: HelmApplyMethod | null;
 	/** Whether `--force-conflicts` is set. It affects only server-side apply. */
 	readonly forced: boolean;
 	/**
@@ -27,24 +27,24 @@ export type PlannedWrite = {
 };
 
 /** The inputs for predicting how an upgrade or rollback affects one resource. */
-export type WriteContext = {
+export type ApplyContext = {
 	/** Whether Helm has a Go type for the kind. See `isInHelmScheme`. */
 	readonly typed: boolean;
-	readonly entries: readonly ManagedEntry[];
+	readonly entries: readonly ManagedFieldsEntry[];
 	/** The field manager that will apply the release. See `findReleaseManager`. */
-	readonly ours: string | null;
+	readonly releaseManager: string | null;
 	readonly live: JsonValue;
 	/** The next upgrade with the same chart and values. */
-	readonly upgrade: PlannedWrite;
+	readonly upgrade: PlannedApply;
 	/** Null if there is no revision to roll back to. */
-	readonly rollback: (PlannedWrite & {readonly revision: number}) | null;
+	readonly rollback: (PlannedApply & {readonly revision: number}) | null;
 };
 
 /** A field's value after a successful apply, with an explanation. */
-type Settled = {readonly after: Found; readonly reason: string};
+type SimulatedField = {readonly after: FieldLookup; readonly reason: string};
 
 /** `revision` is the rollback target, or null for an upgrade. */
-export type Write = PlannedWrite & {readonly revision: number | null};
+export type RevisionApply = PlannedApply & {readonly revision: number | null};
 
 /** Predicts the value of any field of an existing resource after an apply. */
-export type Settle = (path: FieldPath) => Settled;
+export type ApplySimulator = (path: FieldPath) => SimulatedField;

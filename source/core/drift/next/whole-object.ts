@@ -1,18 +1,18 @@
-import {isKeptLive} from '../../object/resource-policy.ts';
+import {hasLiveKeepPolicy} from '../../object/resource-policy.ts';
 import type {JsonValue} from '../../record/types.ts';
 import {managedByLabel, releaseNameAnnotation, releaseNamespaceAnnotation} from '../desired.ts';
-import {valueAt} from '../fields/steps.ts';
+import {lookupField} from '../fields/steps.ts';
 import type {FieldPath} from '../path.ts';
-import type {Outcome} from '../types.ts';
-import type {Write, WriteContext} from './types.ts';
+import type {ApplyOutcome} from '../types.ts';
+import type {RevisionApply, ApplyContext} from './types.ts';
 
-const marks: readonly FieldPath[] = [
+const ownershipMetadataPaths: readonly FieldPath[] = [
 	['metadata', 'labels', managedByLabel],
 	['metadata', 'annotations', releaseNameAnnotation],
 	['metadata', 'annotations', releaseNamespaceAnnotation],
 ];
 
-const isMarked = (live: JsonValue, desired: JsonValue): boolean => marks.every(mark => valueAt(live, mark)?.value === valueAt(desired, mark)?.value);
+const hasMatchingOwnership = (live: JsonValue, desired: JsonValue): boolean => ownershipMetadataPaths.every(path => lookupField(live, path)?.value === lookupField(desired, path)?.value);
 
 /**
  * Predicts outcomes that do not depend on individual fields, and returns null otherwise.
@@ -26,11 +26,11 @@ const isMarked = (live: JsonValue, desired: JsonValue): boolean => marks.every(m
  *
  * Verified on Helm 3.22.0 and 4.3.1.
  */
-export const wholeObject = ({revision, previous, desired}: Write, {live}: WriteContext): Outcome | null => {
-	const lists = revision === null ? 'The chart has' : `Revision ${revision} has`;
+export const predictResourceOutcome = ({revision, previous, desired}: RevisionApply, {live}: ApplyContext): ApplyOutcome | null => {
+	const prefix = revision === null ? 'The chart has' : `Revision ${revision} has`;
 	if (live === null) {
 		return desired === null
-			? {outcome: 'survives', reason: `${lists} no such resource.`}
+			? {outcome: 'survives', reason: `${prefix} no such resource.`}
 			: {outcome: 'restored', reason: 'The resource is missing, so Helm creates it.'};
 	}
 
@@ -39,12 +39,12 @@ export const wholeObject = ({revision, previous, desired}: Write, {live}: WriteC
 			return {outcome: 'survives', reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.'};
 		}
 
-		return isKeptLive(live)
-			? {outcome: 'survives', reason: `${lists} no such resource, but helm.sh/resource-policy: keep prevents its deletion.`}
-			: {outcome: 'restored', reason: `${lists} no such resource, so Helm deletes it after applying the others.`};
+		return hasLiveKeepPolicy(live)
+			? {outcome: 'survives', reason: `${prefix} no such resource, but helm.sh/resource-policy: keep prevents its deletion.`}
+			: {outcome: 'restored', reason: `${prefix} no such resource, so Helm deletes it after applying the others.`};
 	}
 
-	return revision === null && previous === null && !isMarked(live, desired)
+	return revision === null && previous === null && !hasMatchingOwnership(live, desired)
 		? {outcome: 'fails', reason: 'The resource is not in the deployed revision and lacks this release\'s ownership metadata, so Helm rejects the upgrade before it starts.'}
 		: null;
 };

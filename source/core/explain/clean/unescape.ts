@@ -1,10 +1,10 @@
-const named: Readonly<Record<string, string>> = {n: '\n', t: '\t', r: '', 0: ''};
+const namedEscapes: Readonly<Record<string, string>> = {n: '\n', t: '\t', r: '', 0: ''};
 
-const escaped = /\\["n]/v;
+const escapedQuoteOrNewlinePattern = /\\["n]/v;
 
-const plain = (text: string): string => text.replaceAll(/\\(?:u([\dA-Fa-f]{4})|x([\dA-Fa-f]{2})|(.))/gv, (_match, unit: string | undefined, byte: string | undefined, character: string | undefined) => {
+const decodeBackslashEscapes = (text: string): string => text.replaceAll(/\\(?:u([\dA-Fa-f]{4})|x([\dA-Fa-f]{2})|(.))/gv, (_match, unit: string | undefined, byte: string | undefined, character: string | undefined) => {
 	const code = unit ?? byte;
-	return code === undefined ? named[character!] ?? character! : String.fromCodePoint(Number.parseInt(code, 16));
+	return code === undefined ? namedEscapes[character!] ?? character! : String.fromCodePoint(Number.parseInt(code, 16));
 });
 
 /**
@@ -12,9 +12,9 @@ const plain = (text: string): string => text.replaceAll(/\\(?:u([\dA-Fa-f]{4})|x
  * or newline.
  * No real parser is used, because a wrapped or truncated line is not valid in any format.
  */
-export const unescape = (text: string): string => escaped.test(text) ? plain(text) : text;
+export const unescapeLogText = (text: string): string => escapedQuoteOrNewlinePattern.test(text) ? decodeBackslashEscapes(text) : text;
 
-const entities: Readonly<Record<string, string>> = {quot: '"', '#34': '"', '#39': '\'', '#x27': '\'', apos: '\'', lt: '<', gt: '>', amp: '&', nbsp: ' '};
+const htmlEntities: Readonly<Record<string, string>> = {quot: '"', '#34': '"', '#39': '\'', '#x27': '\'', apos: '\'', lt: '<', gt: '>', amp: '&', nbsp: ' '};
 
 /** Logs copied from the web page of a CI server can contain HTML entities. */
-export const withoutEntities = (text: string): string => text.includes('&') ? text.replaceAll(/&(quot|#34|#39|#x27|apos|lt|gt|amp|nbsp);/gv, (_match, name: string) => entities[name]!) : text;
+export const decodeHtmlEntities = (text: string): string => text.includes('&') ? text.replaceAll(/&(quot|#34|#39|#x27|apos|lt|gt|amp|nbsp);/gv, (_match, name: string) => htmlEntities[name]!) : text;

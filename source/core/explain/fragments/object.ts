@@ -1,11 +1,11 @@
-import type {Fragment} from '../types.ts';
-import {depths, fragment, fromHelm, fromHelmOrError} from './fragment.ts';
+import type {ErrorSignature} from '../types.ts';
+import {errorDepths, defineErrorSignature, helmErrorPattern, helmOrGenericErrorPattern} from './fragment.ts';
 
 /**
  * Kubernetes validation messages for immutable fields. Current ones were verified on 1.37.2; older ones come from
  * public reports.
  */
-const immutable = [
+const immutableFieldMessages = [
 	'updates to statefulset spec for fields other than',
 	'may not change once set',
 	'cannot change roleref',
@@ -21,15 +21,15 @@ const immutable = [
 ] as const;
 
 /** Matches an API validation error followed by its field and reason. */
-const refused = /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/v;
+const validationErrorPattern = /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/v;
 
 /** Errors in which the API server, Helm or a post-renderer rejects the rendered chart. */
-export const objectFragments: readonly Fragment[] = [
-	fragment('immutable-field', depths.field, ['field is immutable'], {needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/v}),
-	fragment('immutable-field', depths.field, immutable),
-	fragment('immutable-field', depths.field, ['metadata.resourceversion: invalid value', 'spec.clusterip: invalid value', 'spec.clusterips[0]: invalid value'], {confidence: 'likely', alternatives: ['object-invalid']}),
-	fragment('immutable-field', depths.act, ['failed to replace object'], {confidence: 'likely', alternatives: ['object-invalid']}),
-	fragment('object-invalid', depths.schema, [
+export const resourceErrorSignatures: readonly ErrorSignature[] = [
+	defineErrorSignature('immutable-field', errorDepths.field, ['field is immutable'], {needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/v}),
+	defineErrorSignature('immutable-field', errorDepths.field, immutableFieldMessages),
+	defineErrorSignature('immutable-field', errorDepths.field, ['metadata.resourceversion: invalid value', 'spec.clusterip: invalid value', 'spec.clusterips[0]: invalid value'], {confidence: 'likely', alternatives: ['object-invalid']}),
+	defineErrorSignature('immutable-field', errorDepths.act, ['failed to replace object'], {confidence: 'likely', alternatives: ['object-invalid']}),
+	defineErrorSignature('object-invalid', errorDepths.schema, [
 		'failed to create typed patch object',
 		'duplicate entries for key',
 		'field not declared in schema',
@@ -40,39 +40,39 @@ export const objectFragments: readonly Fragment[] = [
 		'error while running post-render',
 		'error running post-renderer',
 	]),
-	fragment('object-invalid', depths.schema, ['order in patch list', 'unable to find api field in struct']),
-	fragment('object-invalid', depths.schema, ['error validating data'], {needs: fromHelm, unless: /\bWarning:|\berror\s+validating\s+"[^"]/v}),
-	fragment('object-invalid', depths.schema, ['error validating', 'unable to decode'], {needs: /\b(?:error\s+validating|unable\s+to\s+decode)\s+"":/v}),
-	fragment('object-invalid', depths.schema, ['yaml parse error on'], {alternatives: ['values-lost']}),
-	fragment('object-invalid', depths.schema, ['error converting yaml to json'], {confidence: 'likely', needs: fromHelm, unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/v, alternatives: ['values-lost']}),
-	fragment('object-invalid', depths.schema, ['is invalid:'], {needs: refused}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['order in patch list', 'unable to find api field in struct']),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating data'], {needs: helmErrorPattern, unless: /\bWarning:|\berror\s+validating\s+"[^"]/v}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating', 'unable to decode'], {needs: /\b(?:error\s+validating|unable\s+to\s+decode)\s+"":/v}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['yaml parse error on'], {alternatives: ['values-lost']}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['error converting yaml to json'], {confidence: 'likely', needs: helmErrorPattern, unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/v, alternatives: ['values-lost']}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['is invalid:'], {needs: validationErrorPattern}),
 	// If the API error is not recognized, fall back to the action that failed.
-	fragment('object-invalid', depths.act, ['cannot patch'], {confidence: 'cannot-tell', needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/v, alternatives: ['immutable-field', 'cluster-blocks', 'mixed-writers']}),
-	fragment('object-invalid', depths.act, ['server-side apply failed for object', 'failed to create resource:', 'failed to create patch:'], {confidence: 'cannot-tell', alternatives: ['cluster-blocks', 'immutable-field']}),
-	fragment('object-invalid', depths.act, ['unable to build kubernetes object'], {confidence: 'likely', alternatives: ['removed-api', 'cluster-blocks']}),
+	defineErrorSignature('object-invalid', errorDepths.act, ['cannot patch'], {confidence: 'cannot-tell', needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/v, alternatives: ['immutable-field', 'cluster-blocks', 'mixed-writers']}),
+	defineErrorSignature('object-invalid', errorDepths.act, ['server-side apply failed for object', 'failed to create resource:', 'failed to create patch:'], {confidence: 'cannot-tell', alternatives: ['cluster-blocks', 'immutable-field']}),
+	defineErrorSignature('object-invalid', errorDepths.act, ['unable to build kubernetes object'], {confidence: 'likely', alternatives: ['removed-api', 'cluster-blocks']}),
 	// A template needs a value that is missing.
-	fragment('values-lost', depths.template, ['nil pointer evaluating interface {}'], {alternatives: ['values-changed-alone']}),
-	fragment('values-lost', depths.template, ['values don\'t meet the specifications of the schema']),
-	fragment('values-lost', depths.template, ['map has no entry for key'], {needs: /\btemplate:|\bexecuting\s+"|\bat\s+</v}),
-	fragment('values-lost', depths.template, ['error calling'], {confidence: 'likely', needs: />:\s+error\s+calling\s+\w/v, alternatives: ['chart-changed-alone']}),
-	fragment('values-lost', depths.template, ['execution error at'], {confidence: 'likely', needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/v, alternatives: ['chart-changed-alone']}),
-	fragment('values-lost', depths.template, ['nil pointer evaluating'], {confidence: 'likely', needs: /<[^<>]{0,300}\.Values\./v}),
+	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating interface {}'], {alternatives: ['values-changed-alone']}),
+	defineErrorSignature('values-lost', errorDepths.template, ['values don\'t meet the specifications of the schema']),
+	defineErrorSignature('values-lost', errorDepths.template, ['map has no entry for key'], {needs: /\btemplate:|\bexecuting\s+"|\bat\s+</v}),
+	defineErrorSignature('values-lost', errorDepths.template, ['error calling'], {confidence: 'likely', needs: />:\s+error\s+calling\s+\w/v, alternatives: ['chart-changed-alone']}),
+	defineErrorSignature('values-lost', errorDepths.template, ['execution error at'], {confidence: 'likely', needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/v, alternatives: ['chart-changed-alone']}),
+	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating'], {confidence: 'likely', needs: /<[^<>]{0,300}\.Values\./v}),
 	// The release record is too large or corrupt.
-	fragment('record-too-large', depths.record, ['too long: must have at most 1048576', 'too long: may not be more than 1048576'], {unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/v}),
-	fragment('record-too-large', depths.record, ['request is too large'], {needs: /etcdserver:\s+request\s+is\s+too\s+large/v}),
-	fragment('record-too-large', depths.record, ['request entity too large'], {needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/v}),
-	fragment('record-too-large', depths.record, ['trying to send message larger than max'], {confidence: 'likely'}),
-	fragment('corrupt-record', depths.ledger, ['failed to decode data'], {needs: /get:\s+failed\s+to\s+decode\s+data|failed\s+to\s+decode\s+data\s+"?sh\.helm/v}),
-	fragment('corrupt-record', depths.ledger, ['illegal base64 data at input byte', 'unexpected end of json input', 'gzip: invalid header', 'gzip: invalid checksum'], {
+	defineErrorSignature('record-too-large', errorDepths.record, ['too long: must have at most 1048576', 'too long: may not be more than 1048576'], {unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/v}),
+	defineErrorSignature('record-too-large', errorDepths.record, ['request is too large'], {needs: /etcdserver:\s+request\s+is\s+too\s+large/v}),
+	defineErrorSignature('record-too-large', errorDepths.record, ['request entity too large'], {needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/v}),
+	defineErrorSignature('record-too-large', errorDepths.record, ['trying to send message larger than max'], {confidence: 'likely'}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['failed to decode data'], {needs: /get:\s+failed\s+to\s+decode\s+data|failed\s+to\s+decode\s+data\s+"?sh\.helm/v}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['illegal base64 data at input byte', 'unexpected end of json input', 'gzip: invalid header', 'gzip: invalid checksum'], {
 		confidence: 'likely',
 		needs: /(?:^|\n)Error:\s+(?:(?:UPGRADE|INSTALLATION)\s+FAILED:\s+)?(?:illegal\s+base64|unexpected\s+end|gzip:)|(?:UPGRADE|INSTALLATION)\s+FAILED:\s+(?:illegal|unexpected|gzip)|failed\s+to\s+decode\s+data|\bsh\.helm\.release/v,
 	}),
-	fragment('corrupt-record', depths.ledger, ['proto: cannot parse invalid wire-format data'], {confidence: 'likely', needs: /(?:^|\n)(?:Error:\s+)?proto:\s+cannot/v}),
-	fragment('corrupt-record', depths.ledger, ['no revision for release'], {needs: /\bno\s+revision\s+for\s+release\s+"/v}),
-	fragment('corrupt-record', depths.ledger, ['release: already exists'], {confidence: 'likely', needs: /(?:^|[\s:])release:\s+already\s+exists/v, alternatives: ['history-hole', 'mixed-writers']}),
-	fragment('corrupt-record', depths.uninstall, ['you must manually delete the resources'], {alternatives: ['uninstall-stuck']}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['proto: cannot parse invalid wire-format data'], {confidence: 'likely', needs: /(?:^|\n)(?:Error:\s+)?proto:\s+cannot/v}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['no revision for release'], {needs: /\bno\s+revision\s+for\s+release\s+"/v}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['release: already exists'], {confidence: 'likely', needs: /(?:^|[\s:])release:\s+already\s+exists/v, alternatives: ['history-hole', 'mixed-writers']}),
+	defineErrorSignature('corrupt-record', errorDepths.uninstall, ['you must manually delete the resources'], {alternatives: ['uninstall-stuck']}),
 	// The API version was removed, or the kind was never installed.
-	fragment('removed-api', depths.field, ['contains removed kubernetes api'], {}),
-	fragment('removed-api', depths.field, ['unable to build kubernetes objects from current release manifest'], {needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/v, alternatives: ['cluster-blocks']}),
-	fragment('removed-api', depths.connection, ['the server could not find the requested resource'], {confidence: 'likely', needs: fromHelmOrError, alternatives: ['cluster-blocks']}),
+	defineErrorSignature('removed-api', errorDepths.field, ['contains removed kubernetes api'], {}),
+	defineErrorSignature('removed-api', errorDepths.field, ['unable to build kubernetes objects from current release manifest'], {needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/v, alternatives: ['cluster-blocks']}),
+	defineErrorSignature('removed-api', errorDepths.connection, ['the server could not find the requested resource'], {confidence: 'likely', needs: helmOrGenericErrorPattern, alternatives: ['cluster-blocks']}),
 ];

@@ -1,14 +1,14 @@
 /**
  * A kind named in an error message. If the message gives only an unknown plural resource name, `kind` holds that name.
  */
-export type KindName = {
+export type ParsedGroupKind = {
 	readonly kind: string;
 	/** Null if the message omits the group and the kind is not built in. */
 	readonly group: string | null;
 };
 
 /** A kind served by two groups is listed under the one that Helm charts use. */
-const groups: Readonly<Record<string, readonly string[]>> = {
+const builtInKindsByGroup: Readonly<Record<string, readonly string[]>> = {
 	'': ['ConfigMap', 'Endpoints', 'Event', 'LimitRange', 'Namespace', 'Node', 'PersistentVolume', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'ResourceQuota', 'Secret', 'Service', 'ServiceAccount'],
 	apps: ['ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'],
 	batch: ['CronJob', 'Job'],
@@ -28,10 +28,10 @@ const groups: Readonly<Record<string, readonly string[]>> = {
 	'storage.k8s.io': ['CSIDriver', 'CSINode', 'CSIStorageCapacity', 'StorageClass', 'VolumeAttachment'],
 };
 
-const byKind: ReadonlyMap<string, string> = new Map(Object.entries(groups).flatMap(([group, kinds]) => kinds.map(kind => [kind.toLowerCase(), group] as const)));
+const groupsByKind: ReadonlyMap<string, string> = new Map(Object.entries(builtInKindsByGroup).flatMap(([group, kinds]) => kinds.map(kind => [kind.toLowerCase(), group] as const)));
 
 /** Returns the plural resource name, such as `services` or `networkpolicies`. `endpoints` is already plural. */
-const plural = (kind: string): string => {
+const pluralizeKind = (kind: string): string => {
 	const name = kind.toLowerCase();
 	if (name === 'endpoints') {
 		return name;
@@ -40,26 +40,26 @@ const plural = (kind: string): string => {
 	return name.endsWith('y') ? `${name.slice(0, -1)}ies` : `${name}${name.endsWith('s') ? 'es' : 's'}`;
 };
 
-const byResource: ReadonlyMap<string, KindName> = new Map(Object.entries(groups).flatMap(([group, kinds]) => kinds.map(kind => [plural(kind), {kind, group}] as const)));
+const kindsByResourceName: ReadonlyMap<string, ParsedGroupKind> = new Map(Object.entries(builtInKindsByGroup).flatMap(([group, kinds]) => kinds.map(kind => [pluralizeKind(kind), {kind, group}] as const)));
 
-const singulars: ReadonlyMap<string, string> = new Map(Object.values(groups).flat().map(kind => [kind.toLowerCase(), kind]));
+const canonicalKindNames: ReadonlyMap<string, string> = new Map(Object.values(builtInKindsByGroup).flat().map(kind => [kind.toLowerCase(), kind]));
 
 /** Resolves a kind case-insensitively. The group defaults to that of the built-in kind. */
-export const kindOf = (name: string, group: string | null): KindName => {
-	const own = byKind.get(name.toLowerCase());
-	return {kind: singulars.get(name.toLowerCase()) ?? name, group: group ?? own ?? null};
+export const resolveKindName = (name: string, group: string | null): ParsedGroupKind => {
+	const builtIn = groupsByKind.get(name.toLowerCase());
+	return {kind: canonicalKindNames.get(name.toLowerCase()) ?? name, group: group ?? builtIn ?? null};
 };
 
 /**
  * Resolves a resource name such as `configmaps` or `jobs.batch`. Custom resources keep their plural name, because the
  * kind cannot be derived from it.
  */
-export const kindOfResource = (resource: string): KindName => {
+export const resolveResourceName = (resource: string): ParsedGroupKind => {
 	const dot = resource.indexOf('.');
 	const [name, group] = dot === -1 ? [resource, null] : [resource.slice(0, dot), resource.slice(dot + 1)];
-	const own = byResource.get(name);
-	return own !== undefined && (group === null || Object.hasOwn(groups, group) || group === 'extensions') ? {kind: own.kind, group: group ?? own.group} : {kind: name, group};
+	const builtIn = kindsByResourceName.get(name);
+	return builtIn !== undefined && (group === null || Object.hasOwn(builtInKindsByGroup, group) || group === 'extensions') ? {kind: builtIn.kind, group: group ?? builtIn.group} : {kind: name, group};
 };
 
 /** Accepts a kind or a plural resource name. */
-export const isOwnKind = (name: string): boolean => byKind.has(name.toLowerCase()) || byResource.has(name);
+export const isBuiltInKindName = (name: string): boolean => groupsByKind.has(name.toLowerCase()) || kindsByResourceName.has(name);

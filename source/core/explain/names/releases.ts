@@ -1,8 +1,8 @@
-import {isReleaseName} from '../../command/valid-name.ts';
-import type {About} from '../types.ts';
+import {isValidReleaseName} from '../../command/valid-name.ts';
+import type {ReleaseHint} from '../types.ts';
 
 /** Ordered from most to least reliable. The input must have its quotes normalized to double quotes. */
-const forms: readonly RegExp[] = [
+const releaseNamePatterns: readonly RegExp[] = [
 	/release-name"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<release>[^\s"]{1,253})"/v,
 	/\b(?:Upgrade|Rollback|Release|Install(?:ation)?|Uninstall)\s+"(?<release>[^\s"]{1,253})"\s+failed/v,
 	/\brelease\s+"?(?<release>[^\s"]{1,253})"?\s+failed(?:,\s+and\s+has|:\s)/v,
@@ -22,12 +22,12 @@ const forms: readonly RegExp[] = [
 	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iv,
 ];
 
-const stated = /\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
+const inNamespacePattern = /\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
 
 /** Ordered from most to least reliable. */
-const namespaces: readonly RegExp[] = [
+const namespacePatterns: readonly RegExp[] = [
 	/release-namespace"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<namespace>[^\s"]{1,63})"/v,
-	stated,
+	inNamespacePattern,
 	/\bto\s+namespace\s+"(?<namespace>[^\s"]{1,63})"/v,
 	/\bnamespaces\s+"(?<namespace>[^\s"]{1,63})"\s+(?:not\s+found|is\s+forbidden)/v,
 	/\/namespaces\/(?<namespace>[\-0-9a-z]{1,63})\//v,
@@ -35,21 +35,21 @@ const namespaces: readonly RegExp[] = [
 	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/v,
 ];
 
-const isNamespace = (text: string): boolean => text.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(text);
+const isValidNamespaceName = (text: string): boolean => text.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(text);
 
-const validNamespace = (text: string | undefined): string | null => text !== undefined && isNamespace(text) ? text : null;
+const toValidNamespace = (text: string | undefined): string | null => text !== undefined && isValidNamespaceName(text) ? text : null;
 
 /**
  * Extracts the release name and, if it appears alongside, the namespace. Invalid names such as unexpanded variables are
  * ignored.
  */
-export const releaseIn = (text: string): About => {
+export const extractRelease = (text: string): ReleaseHint => {
 	let found: string | null = null;
-	for (const form of forms) {
-		const groups = form.exec(text)?.groups;
+	for (const pattern of releaseNamePatterns) {
+		const groups = pattern.exec(text)?.groups;
 		const release = groups?.['release'] ?? '';
-		const namespace = validNamespace(groups?.['namespace']);
-		if (!isReleaseName(release) || (found !== null && (release !== found || namespace === null))) {
+		const namespace = toValidNamespace(groups?.['namespace']);
+		if (!isValidReleaseName(release) || (found !== null && (release !== found || namespace === null))) {
 			continue;
 		}
 
@@ -64,10 +64,10 @@ export const releaseIn = (text: string): About => {
 };
 
 /** Returns the first valid namespace name found, or null. */
-export const namespaceIn = (text: string): string | null => {
-	for (const form of namespaces) {
-		const found = form.exec(text)?.groups?.['namespace'];
-		if (found !== undefined && isNamespace(found)) {
+export const extractNamespace = (text: string): string | null => {
+	for (const pattern of namespacePatterns) {
+		const found = pattern.exec(text)?.groups?.['namespace'];
+		if (found !== undefined && isValidNamespaceName(found)) {
 			return found;
 		}
 	}
@@ -76,7 +76,7 @@ export const namespaceIn = (text: string): string | null => {
 };
 
 /** Considers only the phrase `in namespace NAME`. */
-export const statedNamespace = (text: string): string | null => {
-	const found = stated.exec(text)?.groups?.['namespace'] ?? null;
-	return found !== null && isNamespace(found) ? found : null;
+export const extractResourceNamespace = (text: string): string | null => {
+	const found = inNamespacePattern.exec(text)?.groups?.['namespace'] ?? null;
+	return found !== null && isValidNamespaceName(found) ? found : null;
 };

@@ -1,27 +1,27 @@
-import {textAt} from '../../object/api-value.ts';
-import {conditionsOf, hasStatus, specOf, statusOf} from '../read.ts';
-import {failed, joined, progressing, ready, saying} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {getStringField} from '../../object/api-value.ts';
+import {getConditions, hasStatus, getSpec, getResourceStatus} from '../read.ts';
+import {reportFailed, joinReasons, reportProgressing, reportReady, formatStatusReason} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
-const resizing = new Set(['Resizing', 'FileSystemResizePending', 'ControllerResizeError', 'NodeResizeError', 'ModifyVolumeError']);
+const resizeConditionTypes = new Set(['Resizing', 'FileSystemResizePending', 'ControllerResizeError', 'NodeResizeError', 'ModifyVolumeError']);
 
 /**
  * As in kstatus, a PersistentVolumeClaim is ready once it is bound. A pending or failed resize is added to the reason.
  */
-export const judgeClaim: Judge = object => {
-	const phase = textAt(statusOf(object), 'phase') ?? '';
+export const evaluatePvc: KindEvaluator = object => {
+	const phase = getStringField(getResourceStatus(object), 'phase') ?? '';
 	switch (phase) {
 		case 'Bound': {
-			const growth = conditionsOf(object).filter(condition => resizing.has(condition.type) && hasStatus(condition, 'True'));
-			return ready(joined('it is bound', ...growth.map(condition => saying(condition.type, condition))));
+			const resizeConditions = getConditions(object).filter(condition => resizeConditionTypes.has(condition.type) && hasStatus(condition, 'True'));
+			return reportReady(joinReasons('it is bound', ...resizeConditions.map(condition => formatStatusReason(condition.type, condition))));
 		}
 
 		case 'Lost': {
-			return failed(`its PersistentVolume ${textAt(specOf(object), 'volumeName') ?? ''} no longer exists`.replace('  ', ' '));
+			return reportFailed(`its PersistentVolume ${getStringField(getSpec(object), 'volumeName') ?? ''} no longer exists`.replace('  ', ' '));
 		}
 
 		default: {
-			return progressing(`not bound to a PersistentVolume yet${phase === '' || phase === 'Pending' ? '' : ` (${phase})`}`);
+			return reportProgressing(`not bound to a PersistentVolume yet${phase === '' || phase === 'Pending' ? '' : ` (${phase})`}`);
 		}
 	}
 };

@@ -1,34 +1,34 @@
-import {objectAt, textAt} from '../../object/api-value.ts';
-import {countAt, specOf, statusOf} from '../read.ts';
-import {progressing, ready} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {getObjectField, getStringField} from '../../object/api-value.ts';
+import {getIntegerField, getSpec, getResourceStatus} from '../read.ts';
+import {reportProgressing, reportReady} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
 /**
  * Follows kstatus. With the `OnDelete` strategy, outdated pods are acceptable because they are only replaced when
  * deleted manually.
  */
-export const judgeDaemonSet: Judge = object => {
-	const status = statusOf(object);
-	const wanted = countAt(status, 'desiredNumberScheduled');
-	if (countAt(objectAt(object, 'metadata'), 'generation') === null || countAt(status, 'observedGeneration') === null || wanted === null) {
-		return progressing('the DaemonSet controller has not observed it yet');
+export const evaluateDaemonSet: KindEvaluator = object => {
+	const status = getResourceStatus(object);
+	const desired = getIntegerField(status, 'desiredNumberScheduled');
+	if (getIntegerField(getObjectField(object, 'metadata'), 'generation') === null || getIntegerField(status, 'observedGeneration') === null || desired === null) {
+		return reportProgressing('the DaemonSet controller has not observed it yet');
 	}
 
-	const isOnDelete = textAt(objectAt(specOf(object), 'updateStrategy'), 'type') === 'OnDelete';
+	const isOnDelete = getStringField(getObjectField(getSpec(object), 'updateStrategy'), 'type') === 'OnDelete';
 	const counts = [
 		['currentNumberScheduled', 'are scheduled'],
 		...isOnDelete ? [] : [['updatedNumberScheduled', 'are updated'] as const],
 		['numberAvailable', 'are available'],
 		['numberReady', 'are ready'],
 	] as const;
-	for (const [key, word] of counts) {
-		const have = countAt(status, key) ?? 0;
-		if (wanted > have) {
-			return progressing(`${have} of ${wanted} pods ${word}`);
+	for (const [key, label] of counts) {
+		const actual = getIntegerField(status, key) ?? 0;
+		if (desired > actual) {
+			return reportProgressing(`${actual} of ${desired} pods ${label}`);
 		}
 	}
 
-	const are = wanted === 0 ? 'no nodes are eligible to run it' : `${wanted} of ${wanted} pods are ready`;
-	const updated = countAt(status, 'updatedNumberScheduled') ?? 0;
-	return ready(isOnDelete && updated < wanted ? `${are}; ${updated} updated, the rest must be deleted manually to update (OnDelete)` : are);
+	const summary = desired === 0 ? 'no nodes are eligible to run it' : `${desired} of ${desired} pods are ready`;
+	const updated = getIntegerField(status, 'updatedNumberScheduled') ?? 0;
+	return reportReady(isOnDelete && updated < desired ? `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)` : summary);
 };

@@ -1,12 +1,12 @@
-import {conditionsOf, hasStatus} from '../read.ts';
-import {failed, progressing, ready, saying} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {getConditions, hasStatus} from '../read.ts';
+import {reportFailed, reportProgressing, reportReady, formatStatusReason} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
 /** As in kstatus, a CRD is ready once established, and failed if its names conflict or it cannot be established. */
-export const judgeDefinition: Judge = object => {
-	for (const condition of conditionsOf(object)) {
+export const evaluateCrd: KindEvaluator = object => {
+	for (const condition of getConditions(object)) {
 		if (condition.type === 'NamesAccepted' && hasStatus(condition, 'False')) {
-			return failed(saying('the CRD names were not accepted', condition));
+			return reportFailed(formatStatusReason('the CRD names were not accepted', condition));
 		}
 
 		if (condition.type !== 'Established') {
@@ -14,13 +14,13 @@ export const judgeDefinition: Judge = object => {
 		}
 
 		if (hasStatus(condition, 'True')) {
-			return ready('the CRD is established');
+			return reportReady('the CRD is established');
 		}
 
 		if (hasStatus(condition, 'False') && condition.reason !== 'Installing') {
-			return failed(saying('the CRD is not established', condition));
+			return reportFailed(formatStatusReason('the CRD is not established', condition));
 		}
 	}
 
-	return progressing('the CRD is not established yet');
+	return reportProgressing('the CRD is not established yet');
 };

@@ -1,30 +1,30 @@
-import {counted} from '../../text/plural.ts';
-import {conditionsOf, conditionWith, countAt, hasStatus, specOf, statusOf} from '../read.ts';
-import {failed, joined, podsRefused, progressing, ready, saying} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {formatCount} from '../../text/plural.ts';
+import {getConditions, findConditionWithStatus, getIntegerField, hasStatus, getSpec, getResourceStatus} from '../read.ts';
+import {reportFailed, joinReasons, podCreationFailurePrefix, reportProgressing, reportReady, formatStatusReason} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
 /** The Deployment controller treats `math.MaxInt32` as no deadline. */
-const noDeadline = 2_147_483_647;
+const noProgressDeadline = 2_147_483_647;
 
 /** Checks the replica counts in the same order as kstatus. Returns null if they all match. */
-const missingOf = (wanted: number, status: Readonly<Record<'all' | 'updated' | 'ready' | 'available', number>>): string | null => {
-	if (wanted > status.all) {
-		return `${status.all} of ${wanted} replicas exist`;
+const describeReplicaMismatch = (desired: number, status: Readonly<Record<'all' | 'updated' | 'ready' | 'available', number>>): string | null => {
+	if (desired > status.all) {
+		return `${status.all} of ${desired} replicas exist`;
 	}
 
-	if (wanted > status.updated) {
-		return `${status.updated} of ${wanted} replicas are updated`;
+	if (desired > status.updated) {
+		return `${status.updated} of ${desired} replicas are updated`;
 	}
 
-	if (status.all > wanted) {
-		return `waiting for ${counted(status.all - wanted, 'extra replica')} to terminate (${status.all} current, ${wanted} desired)`;
+	if (status.all > desired) {
+		return `waiting for ${formatCount(status.all - desired, 'extra replica')} to terminate (${status.all} current, ${desired} desired)`;
 	}
 
 	if (status.updated > status.available) {
 		return `${status.available} of ${status.updated} replicas are available`;
 	}
 
-	return wanted > status.ready ? `${status.ready} of ${wanted} replicas are ready` : null;
+	return desired > status.ready ? `${status.ready} of ${desired} replicas are ready` : null;
 };
 
 /**
@@ -32,31 +32,31 @@ const missingOf = (wanted: number, status: Readonly<Record<'all' | 'updated' | '
  * A paused Deployment with all its replicas is ready, and Helm 4 does not wait for it either. Pod creation errors come
  * from the `ReplicaFailure` condition; other pod failures are visible only on the pods.
  */
-export const judgeDeployment: Judge = object => {
-	const spec = specOf(object);
-	const status = statusOf(object);
-	const wanted = countAt(spec, 'replicas') ?? 1;
-	const count = (key: string): number => countAt(status, key) ?? 0;
+export const evaluateDeployment: KindEvaluator = object => {
+	const spec = getSpec(object);
+	const status = getResourceStatus(object);
+	const desired = getIntegerField(spec, 'replicas') ?? 1;
+	const count = (key: string): number => getIntegerField(status, key) ?? 0;
 	const counts = {all: count('replicas'), updated: count('updatedReplicas'), ready: count('readyReplicas'), available: count('availableReplicas')};
 	const isPaused = spec['paused'] === true;
-	const deadline = countAt(spec, 'progressDeadlineSeconds') ?? noDeadline;
-	const conditions = conditionsOf(object);
-	const refused = conditionWith(object, 'ReplicaFailure', 'True');
+	const deadline = getIntegerField(spec, 'progressDeadlineSeconds') ?? noProgressDeadline;
+	const conditions = getConditions(object);
+	const replicaFailure = findConditionWithStatus(object, 'ReplicaFailure', 'True');
 
 	if (conditions.some(({type, reason}) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded')) {
-		return failed(joined(`the rollout exceeded its progress deadline${deadline === noDeadline ? '' : ` of ${deadline} s`}: ${counts.available} of ${wanted} replicas are available`, refused && saying(podsRefused, refused)));
+		return reportFailed(joinReasons(`the rollout exceeded its progress deadline${deadline === noProgressDeadline ? '' : ` of ${deadline} s`}: ${counts.available} of ${desired} replicas are available`, replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure)));
 	}
 
-	const missing = missingOf(wanted, counts);
-	if (missing !== null) {
-		return progressing(joined(missing, refused && saying(podsRefused, refused), isPaused ? 'the rollout is paused and will not progress until resumed' : null));
+	const mismatch = describeReplicaMismatch(desired, counts);
+	if (mismatch !== null) {
+		return reportProgressing(joinReasons(mismatch, replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure), isPaused ? 'the rollout is paused and will not progress until resumed' : null));
 	}
 
-	const isDone = isPaused || deadline === noDeadline || conditions.some(condition => condition.type === 'Progressing' && condition.reason === 'NewReplicaSetAvailable' && hasStatus(condition, 'True'));
-	if (!isDone) {
-		return progressing('the latest ReplicaSet is not available yet');
+	const isRolloutComplete = isPaused || deadline === noProgressDeadline || conditions.some(condition => condition.type === 'Progressing' && condition.reason === 'NewReplicaSetAvailable' && hasStatus(condition, 'True'));
+	if (!isRolloutComplete) {
+		return reportProgressing('the latest ReplicaSet is not available yet');
 	}
 
-	const isAvailable = conditionWith(object, 'Available', 'True') !== null;
-	return isAvailable ? ready(joined(wanted === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${wanted} replicas are ready`, isPaused ? 'the rollout is paused' : null)) : progressing('the Available condition is not True yet');
+	const isAvailable = findConditionWithStatus(object, 'Available', 'True') !== null;
+	return isAvailable ? reportReady(joinReasons(desired === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${desired} replicas are ready`, isPaused ? 'the rollout is paused' : null)) : reportProgressing('the Available condition is not True yet');
 };

@@ -1,34 +1,34 @@
-import {textAt} from '../../object/api-value.ts';
-import {counted} from '../../text/plural.ts';
-import {conditionWith, countAt, specOf, statusOf} from '../read.ts';
-import {failed, joined, progressing, ready, saying} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {getStringField} from '../../object/api-value.ts';
+import {formatCount} from '../../text/plural.ts';
+import {findConditionWithStatus, getIntegerField, getSpec, getResourceStatus} from '../read.ts';
+import {reportFailed, joinReasons, reportProgressing, reportReady, formatStatusReason} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
 /**
  * As in kstatus, a Job is ready once it has started, unless it has failed. Helm waits for completion only with
  * --wait-for-jobs.
  */
-export const judgeJob: Judge = object => {
-	const spec = specOf(object);
-	const status = statusOf(object);
-	const wanted = countAt(spec, 'completions') ?? countAt(spec, 'parallelism') ?? 1;
-	const count = (key: string): number => countAt(status, key) ?? 0;
+export const evaluateJob: KindEvaluator = object => {
+	const spec = getSpec(object);
+	const status = getResourceStatus(object);
+	const completions = getIntegerField(spec, 'completions') ?? getIntegerField(spec, 'parallelism') ?? 1;
+	const count = (key: string): number => getIntegerField(status, key) ?? 0;
 
-	if (conditionWith(object, 'Complete', 'True') !== null) {
-		return ready(`complete: ${count('succeeded')} of ${wanted} pods succeeded`);
+	if (findConditionWithStatus(object, 'Complete', 'True') !== null) {
+		return reportReady(`complete: ${count('succeeded')} of ${completions} pods succeeded`);
 	}
 
 	// `FailureTarget` is set before `Failed`, while the pods are still terminating.
-	const gaveUp = conditionWith(object, 'Failed', 'True') ?? conditionWith(object, 'FailureTarget', 'True');
-	if (gaveUp !== null) {
-		return failed(saying(`the Job failed (${counted(count('failed'), 'failed pod')})`, gaveUp));
+	const failureCondition = findConditionWithStatus(object, 'Failed', 'True') ?? findConditionWithStatus(object, 'FailureTarget', 'True');
+	if (failureCondition !== null) {
+		return reportFailed(formatStatusReason(`the Job failed (${formatCount(count('failed'), 'failed pod')})`, failureCondition));
 	}
 
 	if (spec['suspend'] === true) {
-		return progressing('the Job is suspended and will not run until resumed');
+		return reportProgressing('the Job is suspended and will not run until resumed');
 	}
 
-	return (textAt(status, 'startTime') ?? '') === ''
-		? progressing('the Job has not started')
-		: ready(joined(`running: ${count('succeeded')} of ${wanted} pods succeeded, ${count('active')} active`, count('failed') === 0 ? null : `${counted(count('failed'), 'pod')} failed so far, and the Job stops retrying after ${counted((countAt(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`));
+	return (getStringField(status, 'startTime') ?? '') === ''
+		? reportProgressing('the Job has not started')
+		: reportReady(joinReasons(`running: ${count('succeeded')} of ${completions} pods succeeded, ${count('active')} active`, count('failed') === 0 ? null : `${formatCount(count('failed'), 'pod')} failed so far, and the Job stops retrying after ${formatCount((getIntegerField(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`));
 };

@@ -1,7 +1,7 @@
-import {textAt} from '../../object/api-value.ts';
-import {statusOf} from '../read.ts';
-import {progressing, ready} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {getStringField} from '../../object/api-value.ts';
+import {getResourceStatus} from '../read.ts';
+import {reportProgressing, reportReady} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
 /** The generic checks normally catch `deletionTimestamp` first, but a dump may contain only the phase. */
-export const judgeNamespace: Judge = object => textAt(statusOf(object), 'phase') === 'Terminating' ? progressing('it is being deleted') : ready();
+export const evaluateNamespace: KindEvaluator = object => getStringField(getResourceStatus(object), 'phase') === 'Terminating' ? reportProgressing('it is being deleted') : reportReady();

@@ -1,7 +1,7 @@
-import {judgePod} from '../pods/judge-pod.ts';
-import type {Judge} from './judge.ts';
+import {evaluatePod} from '../pods/judge-pod.ts';
+import type {KindEvaluator} from './judge.ts';
 
-export const judgeBarePod: Judge = (object, {now, warnings}) => {
-	const {status, reason} = judgePod(object, warnings, now);
+export const evaluateStandalonePod: KindEvaluator = (object, {now, warnings}) => {
+	const {status, reason} = evaluatePod(object, warnings, now);
 	return {status, reason};
 };

@@ -1,24 +1,24 @@
-import {counted} from '../../text/plural.ts';
-import {conditionWith, countAt, specOf, statusOf} from '../read.ts';
-import {podsRefused, progressing, ready, saying} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {formatCount} from '../../text/plural.ts';
+import {findConditionWithStatus, getIntegerField, getSpec, getResourceStatus} from '../read.ts';
+import {podCreationFailurePrefix, reportProgressing, reportReady, formatStatusReason} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
 /** Applies the kstatus ReplicaSet rule to ReplicaSets and ReplicationControllers. */
-export const judgeReplicaSet: Judge = object => {
-	const refused = conditionWith(object, 'ReplicaFailure', 'True');
-	if (refused !== null) {
-		return progressing(saying(podsRefused, refused));
+export const evaluateReplicaSet: KindEvaluator = object => {
+	const replicaFailure = findConditionWithStatus(object, 'ReplicaFailure', 'True');
+	if (replicaFailure !== null) {
+		return reportProgressing(formatStatusReason(podCreationFailurePrefix, replicaFailure));
 	}
 
-	const status = statusOf(object);
-	const wanted = countAt(specOf(object), 'replicas') ?? 1;
-	const all = countAt(status, 'replicas') ?? 0;
-	for (const [key, word] of [['fullyLabeledReplicas', 'are fully labeled'], ['availableReplicas', 'are available'], ['readyReplicas', 'are ready']] as const) {
-		const have = countAt(status, key) ?? 0;
-		if (wanted > have) {
-			return progressing(`${have} of ${wanted} replicas ${word}`);
+	const status = getResourceStatus(object);
+	const desired = getIntegerField(getSpec(object), 'replicas') ?? 1;
+	const current = getIntegerField(status, 'replicas') ?? 0;
+	for (const [key, label] of [['fullyLabeledReplicas', 'are fully labeled'], ['availableReplicas', 'are available'], ['readyReplicas', 'are ready']] as const) {
+		const actual = getIntegerField(status, key) ?? 0;
+		if (desired > actual) {
+			return reportProgressing(`${actual} of ${desired} replicas ${label}`);
 		}
 	}
 
-	return all > wanted ? progressing(`waiting for ${counted(all - wanted, 'extra replica')} to terminate (${all} current, ${wanted} desired)`) : ready(wanted === 0 ? 'scaled to 0 replicas' : `${wanted} of ${wanted} replicas are ready`);
+	return current > desired ? reportProgressing(`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`) : reportReady(desired === 0 ? 'scaled to 0 replicas' : `${desired} of ${desired} replicas are ready`);
 };

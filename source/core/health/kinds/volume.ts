@@ -1,27 +1,27 @@
-import {filledTextAt, objectAt, textAt} from '../../object/api-value.ts';
-import {specOf, statusOf} from '../read.ts';
-import {failed, progressing, ready} from '../words.ts';
-import type {Judge} from './judge.ts';
+import {getNonEmptyStringField, getObjectField, getStringField} from '../../object/api-value.ts';
+import {getSpec, getResourceStatus} from '../read.ts';
+import {reportFailed, reportProgressing, reportReady} from '../words.ts';
+import type {KindEvaluator} from './judge.ts';
 
-export const judgeVolume: Judge = object => {
-	const status = statusOf(object);
-	const message = filledTextAt(status, 'message');
-	const claim = objectAt(specOf(object), 'claimRef');
-	switch (textAt(status, 'phase')) {
+export const evaluatePersistentVolume: KindEvaluator = object => {
+	const status = getResourceStatus(object);
+	const message = getNonEmptyStringField(status, 'message');
+	const claimRef = getObjectField(getSpec(object), 'claimRef');
+	switch (getStringField(status, 'phase')) {
 		case 'Failed': {
-			return failed(`the volume could not be reclaimed${message === null ? '' : `: ${message}`}`);
+			return reportFailed(`the volume could not be reclaimed${message === null ? '' : `: ${message}`}`);
 		}
 
 		case 'Pending': {
-			return progressing('it is not available yet');
+			return reportProgressing('it is not available yet');
 		}
 
 		case 'Released': {
-			return ready(`PersistentVolumeClaim ${[textAt(claim, 'namespace'), textAt(claim, 'name')].filter(part => part !== null).join('/')} was deleted, and no other PVC can bind the released volume`);
+			return reportReady(`PersistentVolumeClaim ${[getStringField(claimRef, 'namespace'), getStringField(claimRef, 'name')].filter(part => part !== null).join('/')} was deleted, and no other PVC can bind the released volume`);
 		}
 
 		default: {
-			return ready();
+			return reportReady();
 		}
 	}
 };

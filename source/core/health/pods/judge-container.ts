@@ -1,14 +1,14 @@
-import {filledTextAt, objectAt, textAt, type ApiObject} from '../../object/api-value.ts';
-import {counted} from '../../text/plural.ts';
+import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../../object/api-value.ts';
+import {formatCount} from '../../text/plural.ts';
 import type {EventRecord} from '../events.ts';
-import {countAt, timeAt} from '../read.ts';
-import {joined, tidy} from '../words.ts';
-import {endingOf} from './ending.ts';
-import {imageReasons, imageTrouble} from './image-trouble.ts';
-import type {Trouble} from './trouble.ts';
+import {getIntegerField, getTimestampField} from '../read.ts';
+import {joinReasons, normalizeStatusMessage} from '../words.ts';
+import {describeTermination} from './ending.ts';
+import {imagePullFailureReasons, describeImagePullFailure} from './image-trouble.ts';
+import type {PodDiagnosis} from './trouble.ts';
 
 /** The spec and status of a container, with the pod details needed to evaluate it. */
-export type ContainerCase = {
+export type ContainerContext = {
 	readonly name: string;
 	/** Label for messages, such as `container web` or `init container migrate`. */
 	readonly title: string;
@@ -24,91 +24,91 @@ export type ContainerCase = {
 };
 
 /** Kubelet reasons for a container that could not be created or started. `sure` means that retrying cannot help. */
-const startReasons: ReadonlyMap<string, {readonly sure: boolean}> = new Map([
-	['CreateContainerConfigError', {sure: true}],
-	['CreateContainerError', {sure: false}],
-	['RunContainerError', {sure: false}],
-	['PreCreateHookError', {sure: false}],
-	['PreStartHookError', {sure: false}],
-	['PostStartHookError', {sure: false}],
-	['StartError', {sure: false}],
-	['ContainerCannotRun', {sure: false}],
+const startFailureReasons: ReadonlyMap<string, {readonly isDefinite: boolean}> = new Map([
+	['CreateContainerConfigError', {isDefinite: true}],
+	['CreateContainerError', {isDefinite: false}],
+	['RunContainerError', {isDefinite: false}],
+	['PreCreateHookError', {isDefinite: false}],
+	['PreStartHookError', {isDefinite: false}],
+	['PostStartHookError', {isDefinite: false}],
+	['StartError', {isDefinite: false}],
+	['ContainerCannotRun', {isDefinite: false}],
 ]);
 
 /** A crash within this window is reported even if the container is ready again. */
-const recent = 60 * 60 * 1000;
+const recentCrashWindowMs = 60 * 60 * 1000;
 
 /** An unready container with at least this many restarts is treated as crash looping. */
-const oftenRestarted = 3;
+const crashLoopRestartThreshold = 3;
 
 /** Probe failures appear only in kubelet events, never in the container status. */
-const probeTrouble = ({name, events}: ContainerCase, probes: RegExp): string | null => {
-	const found = events.find(({reason, message, container}) => reason === 'Unhealthy' && (container === null || container === name) && probes.test(message));
+const findProbeFailure = ({name, events}: ContainerContext, probePattern: RegExp): string | null => {
+	const found = events.find(({reason, message, container}) => reason === 'Unhealthy' && (container === null || container === name) && probePattern.test(message));
 	return found === undefined ? null : found.message.replace(/^[A-Z]/v, letter => letter.toLowerCase());
 };
 
-const killingProbe = /^(?:Liveness|Startup) probe/v;
+const restartingProbePattern = /^(?:Liveness|Startup) probe/v;
 
-const judgeWaiting = (about: ContainerCase, waiting: ApiObject, last: ApiObject | null): Trouble => {
-	const {name, title, spec, status, events} = about;
-	const reason = textAt(waiting, 'reason') ?? '';
-	const message = tidy(filledTextAt(waiting, 'message'));
-	const restarts = countAt(status, 'restartCount') ?? 0;
-	const common = {container: name, started: last !== null, previous: last !== null};
+const evaluateWaitingContainer = (context: ContainerContext, waiting: ApiObject, lastTermination: ApiObject | null): PodDiagnosis => {
+	const {name, title, spec, status, events} = context;
+	const reason = getStringField(waiting, 'reason') ?? '';
+	const message = normalizeStatusMessage(getNonEmptyStringField(waiting, 'message'));
+	const restarts = getIntegerField(status, 'restartCount') ?? 0;
+	const common = {container: name, started: lastTermination !== null, previous: lastTermination !== null};
 
 	if (reason === 'CrashLoopBackOff') {
-		const ending = last === null ? null : `its last run ${endingOf(last, spec)}`;
-		return {...common, status: 'failed', sure: false, started: true, reason: joined(`${title} is in CrashLoopBackOff (${counted(restarts, 'restart')})${ending === null ? '' : `: ${ending}`}`, probeTrouble(about, killingProbe))};
+		const terminationMessage = lastTermination === null ? null : `its last run ${describeTermination(lastTermination, spec)}`;
+		return {...common, status: 'failed', isDefinite: false, started: true, reason: joinReasons(`${title} is in CrashLoopBackOff (${formatCount(restarts, 'restart')})${terminationMessage === null ? '' : `: ${terminationMessage}`}`, findProbeFailure(context, restartingProbePattern))};
 	}
 
-	const image = imageReasons.get(reason);
+	const image = imagePullFailureReasons.get(reason);
 	if (image !== undefined) {
-		return {...common, status: 'failed', sure: image.sure, reason: `${title} ${imageTrouble(name, textAt(spec, 'image') ?? textAt(status, 'image') ?? '', waiting, events)}`};
+		return {...common, status: 'failed', isDefinite: image.isDefinite, reason: `${title} ${describeImagePullFailure(name, getStringField(spec, 'image') ?? getStringField(status, 'image') ?? '', waiting, events)}`};
 	}
 
-	const start = startReasons.get(reason);
+	const start = startFailureReasons.get(reason);
 	if (start !== undefined) {
-		return {...common, status: 'failed', sure: start.sure, reason: `${title} cannot be started (${reason})${message === '' ? '' : `: ${message}`}`};
+		return {...common, status: 'failed', isDefinite: start.isDefinite, reason: `${title} cannot be started (${reason})${message === '' ? '' : `: ${message}`}`};
 	}
 
-	const isCreated = ['', 'ContainerCreating', 'PodInitializing'].includes(reason);
-	return {...common, status: 'progressing', sure: false, reason: `${title} ${isCreated ? 'is being created' : `is waiting (${reason})`}${message === '' ? '' : `: ${message}`}`};
+	const isCreating = ['', 'ContainerCreating', 'PodInitializing'].includes(reason);
+	return {...common, status: 'progressing', isDefinite: false, reason: `${title} ${isCreating ? 'is being created' : `is waiting (${reason})`}${message === '' ? '' : `: ${message}`}`};
 };
 
-const judgeEnded = ({name, title, spec, status, restarts}: ContainerCase, ended: ApiObject): Trouble => {
-	const code = countAt(ended, 'exitCode') ?? 0;
-	const count = countAt(status, 'restartCount') ?? 0;
-	const isFine = code === 0 && restarts !== 'always';
+const evaluateTerminatedContainer = ({name, title, spec, status, restarts}: ContainerContext, ended: ApiObject): PodDiagnosis => {
+	const code = getIntegerField(ended, 'exitCode') ?? 0;
+	const count = getIntegerField(status, 'restartCount') ?? 0;
+	const hasSucceeded = code === 0 && restarts !== 'always';
 	return {
 		container: name,
 		started: true,
 		previous: false,
-		sure: false,
-		status: isFine ? 'ready' : 'failed',
-		reason: isFine ? null : joined(`${title} ${endingOf(ended, spec)}`, restarts === 'never' ? null : `it will be restarted${count === 0 ? '' : ` (${counted(count, 'restart')} so far)`}`),
+		isDefinite: false,
+		status: hasSucceeded ? 'ready' : 'failed',
+		reason: hasSucceeded ? null : joinReasons(`${title} ${describeTermination(ended, spec)}`, restarts === 'never' ? null : `it will be restarted${count === 0 ? '' : ` (${formatCount(count, 'restart')} so far)`}`),
 	};
 };
 
-const judgeRunning = (about: ContainerCase, last: ApiObject | null): Trouble => {
-	const {name, title, spec, status, isInit, now} = about;
-	const restarts = countAt(status, 'restartCount') ?? 0;
-	const ending = last === null ? null : `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${endingOf(last, spec)}`;
-	const common = {container: name, started: true, sure: false};
+const evaluateRunningContainer = (context: ContainerContext, lastTermination: ApiObject | null): PodDiagnosis => {
+	const {name, title, spec, status, isInit, now} = context;
+	const restarts = getIntegerField(status, 'restartCount') ?? 0;
+	const terminationMessage = lastTermination === null ? null : `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${describeTermination(lastTermination, spec)}`;
+	const common = {container: name, started: true, isDefinite: false};
 
 	if (status['ready'] === true) {
-		const ended = last === null ? null : timeAt(last, 'finishedAt');
-		const isWorthAWord = ended !== null && now !== null && now - ended < recent && countAt(last!, 'exitCode') !== 0;
-		return {...common, status: 'ready', previous: isWorthAWord, reason: isWorthAWord ? `${title} is ready; ${ending ?? ''}` : null};
+		const ended = lastTermination === null ? null : getTimestampField(lastTermination, 'finishedAt');
+		const hasRecentCrash = ended !== null && now !== null && now - ended < recentCrashWindowMs && getIntegerField(lastTermination!, 'exitCode') !== 0;
+		return {...common, status: 'ready', previous: hasRecentCrash, reason: hasRecentCrash ? `${title} is ready; ${terminationMessage ?? ''}` : null};
 	}
 
 	const isStarting = status['started'] === false && Object.hasOwn(spec, 'startupProbe');
-	const probe = probeTrouble(about, isStarting ? /^Startup probe/v : /^(?:Readiness|Liveness|Startup) probe/v);
-	const isCrashing = last !== null && restarts >= oftenRestarted && (countAt(last, 'exitCode') !== 0 || about.restarts === 'always');
-	return {...common, status: isCrashing ? 'failed' : 'progressing', previous: isCrashing, reason: joined(`${title} ${isInit ? 'is still running' : (isStarting ? 'is still starting' : 'is running but not ready')}`, probe, ending)};
+	const probe = findProbeFailure(context, isStarting ? /^Startup probe/v : /^(?:Readiness|Liveness|Startup) probe/v);
+	const isCrashing = lastTermination !== null && restarts >= crashLoopRestartThreshold && (getIntegerField(lastTermination, 'exitCode') !== 0 || context.restarts === 'always');
+	return {...common, status: isCrashing ? 'failed' : 'progressing', previous: isCrashing, reason: joinReasons(`${title} ${isInit ? 'is still running' : (isStarting ? 'is still starting' : 'is running but not ready')}`, probe, terminationMessage)};
 };
 
-const partOf = (state: ApiObject, key: string): ApiObject | null => {
-	const part = objectAt(state, key);
+const getStateDetails = (state: ApiObject, key: string): ApiObject | null => {
+	const part = getObjectField(state, key);
 	return Object.keys(part).length === 0 ? null : part;
 };
 
@@ -116,13 +116,13 @@ const partOf = (state: ApiObject, key: string): ApiObject | null => {
  * Evaluates a container from its state, last termination and probe events. A container without a state counts as being
  * created.
  */
-export const judgeContainer = (about: ContainerCase): Trouble => {
-	const state = objectAt(about.status, 'state');
-	const last = partOf(objectAt(about.status, 'lastState'), 'terminated');
-	const ended = partOf(state, 'terminated');
+export const evaluateContainer = (context: ContainerContext): PodDiagnosis => {
+	const state = getObjectField(context.status, 'state');
+	const lastTermination = getStateDetails(getObjectField(context.status, 'lastState'), 'terminated');
+	const ended = getStateDetails(state, 'terminated');
 	if (ended !== null) {
-		return judgeEnded(about, ended);
+		return evaluateTerminatedContainer(context, ended);
 	}
 
-	return Object.hasOwn(state, 'running') ? judgeRunning(about, last) : judgeWaiting(about, objectAt(state, 'waiting'), last);
+	return Object.hasOwn(state, 'running') ? evaluateRunningContainer(context, lastTermination) : evaluateWaitingContainer(context, getObjectField(state, 'waiting'), lastTermination);
 };

@@ -1,18 +1,18 @@
-import {filledTextAt, objectAt, textAt, type ApiObject} from '../../object/api-value.ts';
+import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../../object/api-value.ts';
 import type {EventRecord} from '../events.ts';
-import {conditionOf, conditionWith, countAt, hasStatus, objectsAt, specOf, statusOf, timeAt} from '../read.ts';
+import {findCondition, findConditionWithStatus, getIntegerField, hasStatus, getObjectList, getSpec, getResourceStatus, getTimestampField} from '../read.ts';
 import type {PodHealth} from '../types.ts';
-import {saying, tidy} from '../words.ts';
-import {containersOf, initRole, mainRole} from './containers-of.ts';
-import {judgeContainer, type ContainerCase} from './judge-container.ts';
-import {judgeEnd} from './judge-end.ts';
-import {judgePlacing} from './judge-placing.ts';
-import {podTrouble, worstTrouble, type Trouble} from './trouble.ts';
+import {formatStatusReason, normalizeStatusMessage} from '../words.ts';
+import {listContainers, initContainerRole, appContainerRole} from './containers-of.ts';
+import {evaluateContainer, type ContainerContext} from './judge-container.ts';
+import {evaluateFailedPod} from './judge-end.ts';
+import {evaluateScheduling} from './judge-placing.ts';
+import {createPodDiagnosis, findWorstDiagnosis, type PodDiagnosis} from './trouble.ts';
 
 /** Pod health, with the details that determine how it affects the health of the workload. */
-export type JudgedPod = PodHealth & {
+export type EvaluatedPod = PodHealth & {
 	/** The failure is permanent and needs manual intervention. */
-	readonly sure: boolean;
+	readonly isDefinite: boolean;
 	/** The pod is terminating or was disrupted by its node, so its controller will replace it. */
 	readonly leftOver: boolean;
 	/** Whether the pod belongs to the latest revision, or null if unknown. */
@@ -22,74 +22,74 @@ export type JudgedPod = PodHealth & {
 };
 
 /** Initialization continues once a sidecar has started or an init container has succeeded. */
-const isPassed = ({status, isInit}: ContainerCase): boolean => isInit
-	? countAt(objectAt(objectAt(status, 'state'), 'terminated'), 'exitCode') === 0
+const isInitStepComplete = ({status, isInit}: ContainerContext): boolean => isInit
+	? getIntegerField(getObjectField(getObjectField(status, 'state'), 'terminated'), 'exitCode') === 0
 	: status['started'] === true;
 
 /** Init containers run in order, so only the first unfinished one is evaluated. Returns null if all have finished. */
-const judgeInit = (cases: readonly ContainerCase[]): Trouble | null => {
-	const at = cases.find(about => !isPassed(about));
-	return at === undefined ? null : judgeContainer(at);
+const evaluateInitContainers = (containers: readonly ContainerContext[]): PodDiagnosis | null => {
+	const pendingContainer = containers.find(container => !isInitStepComplete(container));
+	return pendingContainer === undefined ? null : evaluateContainer(pendingContainer);
 };
 
 /** Adds kubelet warnings about volumes or networking to a container that is waiting to be created. */
-const judgeMaking = (trouble: Trouble, events: readonly EventRecord[]): Trouble => {
+const applyPodSetupWarnings = (diagnosis: PodDiagnosis, events: readonly EventRecord[]): PodDiagnosis => {
 	const found = events.find(({reason}) => /^Failed(?:Mount|AttachVolume|MapVolume|CreatePodSandBox|PrepareDynamicResources)|^NetworkNotReady/v.test(reason));
 	if (found === undefined) {
-		return trouble;
+		return diagnosis;
 	}
 
 	// A missing volume source must be created by someone. Other errors may clear on retry.
 	const isMissing = /not found|non-existent|doesn't exist|does not exist/iv.test(found.message) && found.reason === 'FailedMount';
-	return {...trouble, status: isMissing ? 'failed' : trouble.status, sure: isMissing, reason: `${trouble.reason ?? ''}; ${saying('', found)}`};
+	return {...diagnosis, status: isMissing ? 'failed' : diagnosis.status, isDefinite: isMissing, reason: `${diagnosis.reason ?? ''}; ${formatStatusReason('', found)}`};
 };
 
-const judgeNotReady = (pod: ApiObject): Trouble | null => {
-	const condition = conditionOf(pod, 'Ready');
+const evaluateReadyCondition = (pod: ApiObject): PodDiagnosis | null => {
+	const condition = findCondition(pod, 'Ready');
 	if (condition === null || hasStatus(condition, 'True')) {
 		return null;
 	}
 
-	const node = filledTextAt(specOf(pod), 'nodeName');
-	const isSilent = condition.reason === '' && condition.message === '' && node !== null;
-	return podTrouble('progressing', isSilent ? `the pod is not ready although its containers were: node ${node} may be unreachable` : saying('the containers are ready but the pod is not', condition));
+	const node = getNonEmptyStringField(getSpec(pod), 'nodeName');
+	const mayBeNodeFailure = condition.reason === '' && condition.message === '' && node !== null;
+	return createPodDiagnosis('progressing', mayBeNodeFailure ? `the pod is not ready although its containers were: node ${node} may be unreachable` : formatStatusReason('the containers are ready but the pod is not', condition));
 };
 
-const judgeLiving = (pod: ApiObject, init: readonly ContainerCase[], main: readonly ContainerCase[], now: number | null): Trouble => {
-	const placing = judgePlacing(pod, now);
-	if (placing !== null) {
-		return placing;
+const evaluateActivePod = (pod: ApiObject, initContainers: readonly ContainerContext[], appContainers: readonly ContainerContext[], now: number | null): PodDiagnosis => {
+	const scheduling = evaluateScheduling(pod, now);
+	if (scheduling !== null) {
+		return scheduling;
 	}
 
-	const events = main[0]?.events ?? [];
-	const atInit = conditionWith(pod, 'Initialized', 'True') === null ? judgeInit(init) : null;
-	const trouble = atInit ?? worstTrouble([...main, ...init.filter(({isInit}) => !isInit)].map(about => judgeContainer(about))) ?? podTrouble('progressing', 'no container status has been reported yet');
-	if (trouble.status === 'progressing' && !trouble.started) {
-		return judgeMaking(trouble, events);
+	const events = appContainers[0]?.events ?? [];
+	const initDiagnosis = findConditionWithStatus(pod, 'Initialized', 'True') === null ? evaluateInitContainers(initContainers) : null;
+	const diagnosis = initDiagnosis ?? findWorstDiagnosis([...appContainers, ...initContainers.filter(({isInit}) => !isInit)].map(container => evaluateContainer(container))) ?? createPodDiagnosis('progressing', 'no container status has been reported yet');
+	if (diagnosis.status === 'progressing' && !diagnosis.started) {
+		return applyPodSetupWarnings(diagnosis, events);
 	}
 
-	return trouble.status === 'ready' ? judgeNotReady(pod) ?? trouble : trouble;
+	return diagnosis.status === 'ready' ? evaluateReadyCondition(pod) ?? diagnosis : diagnosis;
 };
 
-const judgePhase = (pod: ApiObject, events: readonly EventRecord[], now: number | null): Trouble & {readonly leftOver?: boolean} => {
-	const status = statusOf(pod);
-	const main = containersOf(pod, mainRole, events, now);
-	const init = containersOf(pod, initRole, events, now);
-	const phase = textAt(status, 'phase') ?? '';
+const evaluatePodPhase = (pod: ApiObject, events: readonly EventRecord[], now: number | null): PodDiagnosis & {readonly leftOver?: boolean} => {
+	const status = getResourceStatus(pod);
+	const appContainers = listContainers(pod, appContainerRole, events, now);
+	const initContainers = listContainers(pod, initContainerRole, events, now);
+	const phase = getStringField(status, 'phase') ?? '';
 	if (phase === 'Failed') {
-		return judgeEnd(pod, [...init, ...main]);
+		return evaluateFailedPod(pod, [...initContainers, ...appContainers]);
 	}
 
 	if (phase === 'Succeeded') {
-		return podTrouble('ready', null);
+		return createPodDiagnosis('ready', null);
 	}
 
-	if ((textAt(objectAt(pod, 'metadata'), 'deletionTimestamp') ?? '') !== '') {
-		const said = {reason: filledTextAt(status, 'reason') ?? '', message: tidy(filledTextAt(status, 'message'))};
-		return {...podTrouble('progressing', saying('it is being deleted', said)), leftOver: true};
+	if ((getStringField(getObjectField(pod, 'metadata'), 'deletionTimestamp') ?? '') !== '') {
+		const statusDetails = {reason: getNonEmptyStringField(status, 'reason') ?? '', message: normalizeStatusMessage(getNonEmptyStringField(status, 'message'))};
+		return {...createPodDiagnosis('progressing', formatStatusReason('it is being deleted', statusDetails)), leftOver: true};
 	}
 
-	return phase === 'Unknown' ? podTrouble('unknown', 'its node is unreachable') : judgeLiving(pod, init, main, now);
+	return phase === 'Unknown' ? createPodDiagnosis('unknown', 'its node is unreachable') : evaluateActivePod(pod, initContainers, appContainers, now);
 };
 
 /**
@@ -97,20 +97,20 @@ const judgePhase = (pod: ApiObject, events: readonly EventRecord[], now: number 
  * kstatus detects only crash loops and unschedulable pods. This also covers image pulls, missing configuration,
  * terminations, init containers and volumes.
  */
-export const judgePod = (pod: ApiObject, events: readonly EventRecord[], now: number | null): JudgedPod => {
-	const metadata = objectAt(pod, 'metadata');
-	const status = statusOf(pod);
-	const {leftOver = false, ...trouble} = judgePhase(pod, events, now);
+export const evaluatePod = (pod: ApiObject, events: readonly EventRecord[], now: number | null): EvaluatedPod => {
+	const metadata = getObjectField(pod, 'metadata');
+	const status = getResourceStatus(pod);
+	const {leftOver = false, ...diagnosis} = evaluatePodPhase(pod, events, now);
 	return {
-		name: textAt(metadata, 'name') ?? '',
-		namespace: textAt(metadata, 'namespace'),
-		phase: filledTextAt(status, 'phase'),
-		ready: conditionWith(pod, 'Ready', 'True') !== null,
-		restarts: ['initContainerStatuses', 'containerStatuses'].flatMap(key => objectsAt(status, key)).reduce((sum, entry) => sum + (countAt(entry, 'restartCount') ?? 0), 0),
-		...trouble,
-		container: trouble.reason === null ? null : trouble.container,
+		name: getStringField(metadata, 'name') ?? '',
+		namespace: getStringField(metadata, 'namespace'),
+		phase: getNonEmptyStringField(status, 'phase'),
+		ready: findConditionWithStatus(pod, 'Ready', 'True') !== null,
+		restarts: ['initContainerStatuses', 'containerStatuses'].flatMap(key => getObjectList(status, key)).reduce((sum, entry) => sum + (getIntegerField(entry, 'restartCount') ?? 0), 0),
+		...diagnosis,
+		container: diagnosis.reason === null ? null : diagnosis.container,
 		leftOver,
 		current: null,
-		created: timeAt(metadata, 'creationTimestamp'),
+		created: getTimestampField(metadata, 'creationTimestamp'),
 	};
 };

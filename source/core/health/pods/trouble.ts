@@ -1,13 +1,13 @@
-import type {HealthWord} from '../types.ts';
+import type {HealthStatus} from '../types.ts';
 
 /**
  * The status of a pod or container and its cause.
  * `sure` marks a permanent failure, such as a missing Secret or an invalid image name. Otherwise a kubelet retry may
  * still succeed.
  */
-export type Trouble = {
-	readonly status: HealthWord;
-	readonly sure: boolean;
+export type PodDiagnosis = {
+	readonly status: HealthStatus;
+	readonly isDefinite: boolean;
 	readonly reason: string | null;
 	readonly container: string | null;
 	readonly started: boolean;
@@ -15,12 +15,12 @@ export type Trouble = {
 };
 
 /** Creates a diagnosis that is not tied to a container. */
-export const podTrouble = (status: HealthWord, reason: string | null, sure = false): Trouble => ({status, sure, reason, container: null, started: false, previous: false});
+export const createPodDiagnosis = (status: HealthStatus, reason: string | null, sure = false): PodDiagnosis => ({status, isDefinite: sure, reason, container: null, started: false, previous: false});
 
 /** Higher is worse. */
-export const badness = ({status, sure, reason}: Pick<Trouble, 'status' | 'sure' | 'reason'>): number => {
-	const rank: Readonly<Record<HealthWord, number>> = {failed: 4, unknown: 3, progressing: 2, ready: 0};
+export const getPodSeverity = ({status, isDefinite: sure, reason}: Pick<PodDiagnosis, 'status' | 'isDefinite' | 'reason'>): number => {
+	const rank: Readonly<Record<HealthStatus, number>> = {failed: 4, unknown: 3, progressing: 2, ready: 0};
 	return rank[status] + (sure ? 1 : 0) + (status === 'ready' && reason !== null ? 1 : 0);
 };
 
-export const worstTrouble = (troubles: readonly Trouble[]): Trouble | null => troubles.toSorted((one, other) => badness(other) - badness(one))[0] ?? null;
+export const findWorstDiagnosis = (diagnoses: readonly PodDiagnosis[]): PodDiagnosis | null => diagnoses.toSorted((a, b) => getPodSeverity(b) - getPodSeverity(a))[0] ?? null;

@@ -1,14 +1,14 @@
-import type {Draft} from '../draft.ts';
-import {millisecondsOf} from '../times.ts';
+import type {RecordSummary} from '../draft.ts';
+import {parseTimestamp} from '../times.ts';
 import type {Anomaly} from '../types.ts';
-import {capital, numbersOf, revisionsInWords} from '../words.ts';
+import {capitalize, getRevisionNumbers, formatRevisionList} from '../words.ts';
 
 /** Creation timestamps have one-second resolution, and the API servers of a cluster can differ slightly. */
-const tie = 1000;
+const creationTimeToleranceMs = 1000;
 
-const clockSkew = 600_000;
+const maxClientClockSkewMs = 600_000;
 
-const deployedAt = ({record}: Draft): number | null => millisecondsOf(record.decoded?.release?.lastDeployed ?? null);
+const getLastDeployedTime = ({record}: RecordSummary): number | null => parseTimestamp(record.decoded?.release?.lastDeployed ?? null);
 
 /**
  * Finds records that were restored or copied, based on their timestamps.
@@ -16,38 +16,38 @@ const deployedAt = ({record}: Draft): number | null => millisecondsOf(record.dec
  * record whose `last_deployed` is long before both its own creation and an older revision's `last_deployed`. Both
  * conditions are required, because client clock skew can cause one of them.
  */
-export const restoredCopies = (drafts: readonly Draft[]): readonly Anomaly[] => {
-	const dated = drafts.filter(({created, revision}) => created !== null && revision !== null);
-	const found = new Set<Draft>();
-	let firstOfNewer = Infinity;
-	for (const draft of dated) {
-		if (draft.created! > firstOfNewer + tie) {
-			found.add(draft);
+export const findRestoredRecords = (summaries: readonly RecordSummary[]): readonly Anomaly[] => {
+	const withCreationTime = summaries.filter(({created, revision}) => created !== null && revision !== null);
+	const restored = new Set<RecordSummary>();
+	let earliestNewerCreation = Infinity;
+	for (const summary of withCreationTime) {
+		if (summary.created! > earliestNewerCreation + creationTimeToleranceMs) {
+			restored.add(summary);
 		}
 
-		firstOfNewer = Math.min(firstOfNewer, draft.created!);
+		earliestNewerCreation = Math.min(earliestNewerCreation, summary.created!);
 	}
 
-	let latestOfOlder = -Infinity;
-	for (const draft of dated.toReversed()) {
-		const time = deployedAt(draft);
+	let latestOlderDeployment = -Infinity;
+	for (const summary of withCreationTime.toReversed()) {
+		const time = getLastDeployedTime(summary);
 		if (time === null) {
 			continue;
 		}
 
-		if (time < latestOfOlder - clockSkew && time < draft.created! - clockSkew) {
-			found.add(draft);
+		if (time < latestOlderDeployment - maxClientClockSkewMs && time < summary.created! - maxClientClockSkewMs) {
+			restored.add(summary);
 		}
 
-		latestOfOlder = Math.max(latestOfOlder, time);
+		latestOlderDeployment = Math.max(latestOlderDeployment, time);
 	}
 
-	const revisions = numbersOf(dated.filter(draft => found.has(draft)));
+	const revisions = getRevisionNumbers(withCreationTime.filter(summary => restored.has(summary)));
 	return revisions.length === 0
 		? []
 		: [{
 			code: 'restored-copy',
 			revisions,
-			message: `${capital(revisionsInWords(revisions))} ${revisions.length === 1 ? 'was' : 'were'} restored or copied: the creation order does not match the deployment order. Ages are measured from the restore.`,
+			message: `${capitalize(formatRevisionList(revisions))} ${revisions.length === 1 ? 'was' : 'were'} restored or copied: the creation order does not match the deployment order. Ages are measured from the restore.`,
 		}];
 };

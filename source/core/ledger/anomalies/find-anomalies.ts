@@ -1,26 +1,26 @@
-import type {Draft} from '../draft.ts';
+import type {RecordSummary} from '../draft.ts';
 import type {Anomaly} from '../types.ts';
-import {restoredCopies} from './copies.ts';
-import {duplicates, noneDeployed, severalDeployed, uninstallingLeft} from './deployed.ts';
-import {gaps} from './gaps.ts';
-import {impossibleTransitions} from './impossible.ts';
-import {labelMismatches, recordsElsewhere} from './mismatches.ts';
-import {nearLimit} from './size.ts';
-import {undecodable, unknownStatuses, withoutInfo} from './undecodable.ts';
+import {findRestoredRecords} from './copies.ts';
+import {findDuplicateRevisions, findMissingDeployedRevision, findMultipleDeployedRevisions, findUnfinishedUninstalls} from './deployed.ts';
+import {findRevisionGaps} from './gaps.ts';
+import {findImpossibleTransitions} from './impossible.ts';
+import {findLabelMismatches, findMisplacedRecords} from './mismatches.ts';
+import {findRecordsNearSizeLimit} from './size.ts';
+import {findUndecodableRecords, findUnknownStatuses, findRecordsWithoutInfo} from './undecodable.ts';
 
 /** Returns the anomalies in a release history, most serious first. `summaries` must be sorted newest first. */
-export const findAnomalies = (drafts: readonly Draft[], completed: ReadonlyMap<Draft, boolean | null>): readonly Anomaly[] => [
-	...recordsElsewhere(drafts),
-	...undecodable(drafts),
-	...withoutInfo(drafts),
-	...unknownStatuses(drafts),
-	...severalDeployed(drafts),
-	...noneDeployed(drafts),
-	...labelMismatches(drafts),
-	...duplicates(drafts),
-	...impossibleTransitions(drafts, completed),
-	...uninstallingLeft(drafts),
-	...restoredCopies(drafts),
-	...gaps(drafts, completed),
-	...nearLimit(drafts),
+export const findAnomalies = (summaries: readonly RecordSummary[], completed: ReadonlyMap<RecordSummary, boolean | null>): readonly Anomaly[] => [
+	...findMisplacedRecords(summaries),
+	...findUndecodableRecords(summaries),
+	...findRecordsWithoutInfo(summaries),
+	...findUnknownStatuses(summaries),
+	...findMultipleDeployedRevisions(summaries),
+	...findMissingDeployedRevision(summaries),
+	...findLabelMismatches(summaries),
+	...findDuplicateRevisions(summaries),
+	...findImpossibleTransitions(summaries, completed),
+	...findUnfinishedUninstalls(summaries),
+	...findRestoredRecords(summaries),
+	...findRevisionGaps(summaries, completed),
+	...findRecordsNearSizeLimit(summaries),
 ];

@@ -1,8 +1,8 @@
 import {isMapping, type Mapping} from '../../record/json-kinds.ts';
-import {eachAt, itemsAt, mappingAt, withKey} from './parts.ts';
-import {moved, type Convert} from './types.ts';
+import {mapListField, getChildList, getChildMapping, withKey} from './parts.ts';
+import {noteLosslessChange, type ResourceConverter} from './types.ts';
 
-const sources: Readonly<Record<string, string>> = {
+const metricSourceKeys: Readonly<Record<string, string>> = {
 	Resource: 'resource',
 	ContainerResource: 'containerResource',
 	Pods: 'pods',
@@ -10,9 +10,9 @@ const sources: Readonly<Record<string, string>> = {
 	External: 'external',
 };
 
-const old = ['targetAverageUtilization', 'targetAverageValue', 'targetValue', 'averageValue', 'metricName', 'metricSelector'];
+const legacyMetricFields = ['targetAverageUtilization', 'targetAverageValue', 'targetValue', 'averageValue', 'metricName', 'metricSelector'];
 
-const targetOf = ({targetAverageUtilization, targetAverageValue, targetValue, averageValue}: Mapping): Mapping => {
+const convertMetricTarget = ({targetAverageUtilization, targetAverageValue, targetValue, averageValue}: Mapping): Mapping => {
 	if (targetAverageUtilization !== undefined) {
 		return {type: 'Utilization', averageUtilization: targetAverageUtilization};
 	}
@@ -21,43 +21,43 @@ const targetOf = ({targetAverageUtilization, targetAverageValue, targetValue, av
 	return average === undefined ? {type: 'Value', value: targetValue ?? null} : {type: 'AverageValue', averageValue: average};
 };
 
-const sourceOf = (source: Mapping): Mapping => {
-	if (!old.some(key => Object.hasOwn(source, key))) {
+const convertMetricSource = (source: Mapping): Mapping => {
+	if (!legacyMetricFields.some(key => Object.hasOwn(source, key))) {
 		return source;
 	}
 
 	const {metricName, metricSelector, selector, target, ...rest} = source;
-	const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !old.includes(key)));
-	const measured = metricSelector ?? selector;
+	const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !legacyMetricFields.includes(key)));
+	const labelSelector = metricSelector ?? selector;
 	return {
 		...kept,
 		...isMapping(target) && {describedObject: target},
-		...metricName !== undefined && {metric: {name: metricName, ...measured !== undefined && {selector: measured}}},
-		target: targetOf(source),
+		...metricName !== undefined && {metric: {name: metricName, ...labelSelector !== undefined && {selector: labelSelector}}},
+		target: convertMetricTarget(source),
 	};
 };
 
 /** Returns null for an unknown metric type. */
-const keyOf = ({type}: Mapping): string | null => typeof type === 'string' && Object.hasOwn(sources, type) ? sources[type]! : null;
+const getMetricSourceKey = ({type}: Mapping): string | null => typeof type === 'string' && Object.hasOwn(metricSourceKeys, type) ? metricSourceKeys[type]! : null;
 
-const isOld = (metric: Mapping): boolean => {
-	const key = keyOf(metric);
-	return key !== null && old.some(name => Object.hasOwn(mappingAt(metric, key), name));
+const isLegacyMetric = (metric: Mapping): boolean => {
+	const key = getMetricSourceKey(metric);
+	return key !== null && legacyMetricFields.some(name => Object.hasOwn(getChildMapping(metric, key), name));
 };
 
 /**
  * Unlike `v2beta1`, `autoscaling/v2` and `v2beta2` put a metric's target in a separate field (Kubernetes deprecation
  * guide, 1.25).
  */
-export const autoscaler: Convert = value => {
-	const spec = mappingAt(value, 'spec');
-	if (!itemsAt(spec, 'metrics').some(metric => isMapping(metric) && isOld(metric))) {
+export const convertAutoscaler: ResourceConverter = value => {
+	const spec = getChildMapping(value, 'spec');
+	if (!getChildList(spec, 'metrics').some(metric => isMapping(metric) && isLegacyMetric(metric))) {
 		return {value, flags: []};
 	}
 
-	const metrics = eachAt(spec, 'metrics', metric => {
-		const key = keyOf(metric);
-		return key !== null && isOld(metric) ? withKey(metric, key, sourceOf(mappingAt(metric, key))) : metric;
+	const metrics = mapListField(spec, 'metrics', metric => {
+		const key = getMetricSourceKey(metric);
+		return key !== null && isLegacyMetric(metric) ? withKey(metric, key, convertMetricSource(getChildMapping(metric, key))) : metric;
 	});
-	return {value: withKey(value, 'spec', metrics), flags: [moved('spec.metrics', 'now use a separate target field')]};
+	return {value: withKey(value, 'spec', metrics), flags: [noteLosslessChange('spec.metrics', 'now use a separate target field')]};
 };

@@ -1,14 +1,14 @@
 import {isMapping, type Mapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {groupOf} from '../address.ts';
-import {editManifest, type Edited} from '../edit/edit-manifest.ts';
-import {headOf} from '../head.ts';
-import {isList} from '../list-items.ts';
-import {successorOf, wasTakenAway, type KindVersion} from '../successors.ts';
+import {getApiGroup} from '../address.ts';
+import {editManifest, type DocumentEdit} from '../edit/edit-manifest.ts';
+import {readResourceHeader} from '../head.ts';
+import {isResourceList} from '../list-items.ts';
+import {findReplacementApi, isRemovedBuiltInApi, type KindVersion} from '../successors.ts';
 import {convertFields} from './convert-fields.ts';
-import type {FieldFlag} from './types.ts';
+import type {ConversionNote} from './types.ts';
 
-export type ServedNow = {
+export type ServedApiSnapshot = {
 	readonly kinds: readonly KindVersion[];
 	/** API groups whose discovery failed, so it is unknown whether their kinds were removed. */
 	readonly silent: ReadonlySet<string>;
@@ -18,78 +18,78 @@ export type ServedNow = {
  * The migration of one stored resource. `to` is null if its document is dropped, because Kubernetes removed the kind
  * without a replacement (`taken-away`) or its CRD was deleted.
  */
-export type Move = KindVersion & {
+export type ApiMigration = KindVersion & {
 	/** `KIND/NAME`. */
 	readonly object: string;
 	readonly to: string | null;
 	readonly why: 'served-elsewhere' | 'taken-away' | 'definition-gone';
-	readonly flags: readonly FieldFlag[];
+	readonly flags: readonly ConversionNote[];
 };
 
-type MappedManifest =
-	| {readonly ok: true; readonly manifest: string; readonly moves: readonly Move[]}
-	| {readonly ok: false; readonly line: number; readonly moves: readonly Move[]};
+type ManifestMigrationResult =
+	| {readonly ok: true; readonly manifest: string; readonly moves: readonly ApiMigration[]}
+	| {readonly ok: false; readonly line: number; readonly moves: readonly ApiMigration[]};
 
-const isGone = ({apiVersion, kind}: KindVersion, {kinds, silent}: ServedNow): boolean =>
-	!silent.has(groupOf(apiVersion)) && !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
+const isNoLongerServed = ({apiVersion, kind}: KindVersion, {kinds, silent: unavailableGroups}: ServedApiSnapshot): boolean =>
+	!unavailableGroups.has(getApiGroup(apiVersion)) && !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
 
 /** Returns null if the kind needs no migration. */
-const wayOf = (kind: KindVersion, served: ServedNow): Pick<Move, 'to' | 'why'> | null => {
-	if (!isGone(kind, served)) {
+const findMigrationTarget = (kind: KindVersion, served: ServedApiSnapshot): Pick<ApiMigration, 'to' | 'why'> | null => {
+	if (!isNoLongerServed(kind, served)) {
 		return null;
 	}
 
-	const successor = successorOf(kind, served.kinds);
+	const successor = findReplacementApi(kind, served.kinds);
 	return successor === null
-		? {to: null, why: wasTakenAway(kind) ? 'taken-away' : 'definition-gone'}
+		? {to: null, why: isRemovedBuiltInApi(kind) ? 'taken-away' : 'definition-gone'}
 		: {to: successor.apiVersion, why: 'served-elsewhere'};
 };
 
-type Mapped = {readonly value: Mapping | null; readonly moves: readonly Move[]};
+type MigratedValue = {readonly value: Mapping | null; readonly moves: readonly ApiMigration[]};
 
-const mapObject = (value: Mapping, own: KindVersion, served: ServedNow): Mapped => {
-	const way = wayOf(own, served);
-	if (way === null) {
+const migrateResource = (value: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue => {
+	const target = findMigrationTarget(kindVersion, served);
+	if (target === null) {
 		return {value, moves: []};
 	}
 
-	const object = `${own.kind}/${headOf(value).name ?? headOf(value).generateName ?? '(unnamed)'}`;
-	if (way.to === null) {
-		return {value: null, moves: [{...own, ...way, object, flags: []}]};
+	const object = `${kindVersion.kind}/${readResourceHeader(value).name ?? readResourceHeader(value).generateName ?? '(unnamed)'}`;
+	if (target.to === null) {
+		return {value: null, moves: [{...kindVersion, ...target, object, flags: []}]};
 	}
 
-	const converted = convertFields(value, own, way.to);
+	const converted = convertFields(value, kindVersion, target.to);
 	return {
-		value: Object.hasOwn(converted.value, 'apiVersion') ? {...converted.value, apiVersion: way.to} : converted.value,
+		value: Object.hasOwn(converted.value, 'apiVersion') ? {...converted.value, apiVersion: target.to} : converted.value,
 		moves: [{
-			...own, ...way, object, flags: converted.flags,
+			...kindVersion, ...target, object, flags: converted.flags,
 		}],
 	};
 };
 
 /** As in Helm, a list item with neither kind nor apiVersion inherits them from the list. */
-const kindIn = (value: Mapping, inherited: KindVersion): KindVersion => {
-	const {apiVersion, kind} = headOf(value);
+const resolveKindVersion = (value: Mapping, inherited: KindVersion): KindVersion => {
+	const {apiVersion, kind} = readResourceHeader(value);
 	return apiVersion === null && kind === null ? inherited : {apiVersion: apiVersion ?? '', kind: kind ?? ''};
 };
 
-const itemKind = ({apiVersion, kind}: KindVersion): KindVersion => ({apiVersion, kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind});
+const getListItemKind = ({apiVersion, kind}: KindVersion): KindVersion => ({apiVersion, kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind});
 
-const mapList = (list: Mapping, own: KindVersion, served: ServedNow): Mapped => {
-	const inherited = itemKind(own);
+const migrateList = (list: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue => {
+	const inherited = getListItemKind(kindVersion);
 	const items = Array.isArray(list['items']) ? list['items'] as readonly JsonValue[] : [];
-	const mapped = items.map(item => isMapping(item) ? mapValue(item, kindIn(item, inherited), served) : {value: item, moves: []});
-	const header = wayOf(inherited, served)?.to ?? null;
+	const mapped = items.map(item => isMapping(item) ? migrateValue(item, resolveKindVersion(item, inherited), served) : {value: item, moves: []});
+	const listApiVersion = findMigrationTarget(inherited, served)?.to ?? null;
 	const next = mapped.map(({value}) => value).filter(value => value !== null);
 	const changed = mapped.some(({value}, index) => value !== items[index]);
 	const value = changed ? {...list, items: next} : list;
 	return {
-		value: header === null || own.kind === inherited.kind ? value : {...value, apiVersion: header},
-		moves: mapped.flatMap(({moves}) => moves),
+		value: listApiVersion === null || kindVersion.kind === inherited.kind ? value : {...value, apiVersion: listApiVersion},
+		moves: mapped.flatMap(({moves: migrations}) => migrations),
 	};
 };
 
-const mapValue = (value: Mapping, own: KindVersion, served: ServedNow): Mapped => isList(value) ? mapList(value, own, served) : mapObject(value, own, served);
+const migrateValue = (value: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue => isResourceList(value) ? migrateList(value, kindVersion, served) : migrateResource(value, kindVersion, served);
 
 /**
  * Migrates resources in a release or hook manifest from removed API versions to served ones, converting fields where
@@ -97,16 +97,16 @@ const mapValue = (value: Mapping, own: KindVersion, served: ServedNow): Mapped =
  * Documents are parsed as Helm parses them, so key order, quoting, comments and line endings do not matter, and list
  * items are handled individually. Resources without a replacement API are dropped.
  */
-export const mapVersions = (manifest: string, served: ServedNow): MappedManifest => {
-	const moves: Move[] = [];
-	const edited = editManifest(manifest, (value): Edited => {
+export const migrateApiVersions = (manifest: string, served: ServedApiSnapshot): ManifestMigrationResult => {
+	const migrations: ApiMigration[] = [];
+	const edited = editManifest(manifest, (value): DocumentEdit => {
 		if (!isMapping(value)) {
 			return {keep: true, value};
 		}
 
-		const mapped = mapValue(value, kindIn(value, {apiVersion: '', kind: ''}), served);
-		moves.push(...mapped.moves);
+		const mapped = migrateValue(value, resolveKindVersion(value, {apiVersion: '', kind: ''}), served);
+		migrations.push(...mapped.moves);
 		return mapped.value === null ? {keep: false} : {keep: true, value: mapped.value};
 	});
-	return edited.ok ? {...edited, moves} : {...edited, moves};
+	return edited.ok ? {...edited, moves: migrations} : {...edited, moves: migrations};
 };

@@ -2,15 +2,15 @@ import {isList, isMapping, type Mapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 
 /** Returns an empty mapping if the field is missing or has another type. */
-export const mappingAt = (value: Mapping, key: string): Mapping => {
-	const inner = value[key];
-	return isMapping(inner) ? inner : {};
+export const getChildMapping = (value: Mapping, key: string): Mapping => {
+	const child = value[key];
+	return isMapping(child) ? child : {};
 };
 
 /** Returns an empty list if the field is missing or has another type. */
-export const itemsAt = (value: Mapping, key: string): readonly JsonValue[] => {
-	const inner = value[key];
-	return inner !== undefined && isList(inner) ? inner : [];
+export const getChildList = (value: Mapping, key: string): readonly JsonValue[] => {
+	const child = value[key];
+	return child !== undefined && isList(child) ? child : [];
 };
 
 /** Returns a copy with one key set, preserving key order. An undefined value removes the key. */
@@ -19,10 +19,10 @@ export const withKey = (value: Mapping, key: string, next: JsonValue | undefined
 	: {...value, [key]: next};
 
 /** Returns a copy with one key renamed, preserving key order. */
-export const renamed = (value: Mapping, from: string, to: string): Mapping =>
-	Object.fromEntries(Object.entries(value).map(([name, inner]) => [name === from ? to : name, inner]));
+export const renameKey = (value: Mapping, from: string, to: string): Mapping =>
+	Object.fromEntries(Object.entries(value).map(([name, child]) => [name === from ? to : name, child]));
 
 /** Transforms each mapping in a list field and leaves other items unchanged. */
-export const eachAt = (value: Mapping, key: string, change: (item: Mapping, index: number) => Mapping): Mapping => isList(value[key] ?? null)
-	? {...value, [key]: itemsAt(value, key).map((item, index) => isMapping(item) ? change(item, index) : item)}
+export const mapListField = (value: Mapping, key: string, transform: (item: Mapping, index: number) => Mapping): Mapping => isList(value[key] ?? null)
+	? {...value, [key]: getChildList(value, key).map((item, index) => isMapping(item) ? transform(item, index) : item)}
 	: value;

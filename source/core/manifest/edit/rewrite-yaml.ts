@@ -1,31 +1,31 @@
 /** Edits values in YAML text while preserving key order, quoting, comments and whitespace. */
 import {isList, isMapping} from '../../record/json-kinds.ts';
-import {sameValue} from '../../record/same-value.ts';
+import {isJsonEqual} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {linesOf} from '../read-document.ts';
-import {readYaml} from '../read-yaml.ts';
-import type {Places, Range} from '../yaml/composer.ts';
+import {ensureTrailingNewline} from '../read-document.ts';
+import {parseHelmYaml} from '../read-yaml.ts';
+import type {YamlRangeMap, YamlRange} from '../yaml/composer.ts';
 import {writeScalar} from './write-scalar.ts';
 
 /** Replacement text for a range. An empty range is an insertion. */
-type Edit = Range & {readonly text: string};
+type TextEdit = YamlRange & {readonly text: string};
 
-type Source = {readonly text: string; readonly places: Places};
+type YamlSource = {readonly text: string; readonly locations: YamlRangeMap};
 
 /** Returns the offset after the key's colon, or null if there is none, as with a key on its own line. */
-const behindKey = (text: string, {start, end}: Range): number | null => {
+const findValueOffset = (text: string, {start, end}: YamlRange): number | null => {
 	const entry = text.slice(start, end);
 	const key = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')\s*:/v.exec(entry) ?? /^[^\n]*?:(?=[\s,\[\]\{\}]|$)/v.exec(entry);
 	return key === null ? null : start + key[0].length;
 };
 
-const startsFlow = (text: string, first: number): boolean => /\{\s*$/v.test(text.slice(0, first));
+const isFlowMappingStart = (text: string, first: number): boolean => /\{\s*$/v.test(text.slice(0, first));
 
 /** Inserts a key before the first entry of a mapping, with the same indentation. */
-const insertion = ({text}: Source, first: Range, key: string, value: JsonValue): Edit => {
+const buildInsertEdit = ({text}: YamlSource, first: YamlRange, key: string, value: JsonValue): TextEdit => {
 	const {start} = first;
-	const pair = `${startsFlow(text, start) ? JSON.stringify(key) : writeScalar(key, '')}: ${isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, '')}`;
-	if (startsFlow(text, start)) {
+	const pair = `${isFlowMappingStart(text, start) ? JSON.stringify(key) : writeScalar(key, '')}: ${isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, '')}`;
+	if (isFlowMappingStart(text, start)) {
 		return {start, end: start, text: `${pair}, `};
 	}
 
@@ -35,20 +35,20 @@ const insertion = ({text}: Source, first: Range, key: string, value: JsonValue):
 };
 
 /** Removes an entry and the whitespace between it and its neighbor. Returns null if it is the only entry. */
-const removal = (ranges: readonly Range[], gone: Range): Edit | null => {
-	const index = ranges.indexOf(gone);
+const buildRemoveEdit = (ranges: readonly YamlRange[], removed: YamlRange): TextEdit | null => {
+	const index = ranges.indexOf(removed);
 	const [before, after] = [ranges[index - 1], ranges[index + 1]];
 	if (after !== undefined) {
-		return {start: gone.start, end: after.start, text: ''};
+		return {start: removed.start, end: after.start, text: ''};
 	}
 
-	return before === undefined ? null : {start: before.end, end: gone.end, text: ''};
+	return before === undefined ? null : {start: before.end, end: removed.end, text: ''};
 };
 
-const replacement = ({text}: Source, {start, end}: Range, wanted: JsonValue): Edit => {
+const buildReplaceEdit = ({text}: YamlSource, {start, end}: YamlRange, desired: JsonValue): TextEdit => {
 	const old = text.slice(start, end);
 	const blank = /^\s*/v.exec(old)![0];
-	const value = isMapping(wanted) || isList(wanted) ? JSON.stringify(wanted) : writeScalar(wanted, old.trim());
+	const value = isMapping(desired) || isList(desired) ? JSON.stringify(desired) : writeScalar(desired, old.trim());
 	// A value that was on separate lines moves onto the line of its key.
 	return blank === '' || blank.includes('\n')
 		? {start, end, text: text[start - 1] === ':' ? ` ${value}` : value}
@@ -56,17 +56,17 @@ const replacement = ({text}: Source, {start, end}: Range, wanted: JsonValue): Ed
 };
 
 /** Returns null if the individual keys cannot be located in the text. */
-const ofMapping = (source: Source, value: Readonly<Record<string, JsonValue>>, wanted: Readonly<Record<string, JsonValue>>): readonly Edit[] | null => {
-	const places = source.places.get(value);
-	const names = new Set([...Object.keys(value), ...Object.keys(wanted)]);
-	const ranges = places?.values().toArray().toSorted((a, b) => a.start - b.start) ?? [];
-	if (places === undefined || ranges.length === 0) {
+const buildMappingEdits = (source: YamlSource, value: Readonly<Record<string, JsonValue>>, desired: Readonly<Record<string, JsonValue>>): readonly TextEdit[] | null => {
+	const rangesByKey = source.locations.get(value);
+	const names = new Set([...Object.keys(value), ...Object.keys(desired)]);
+	const ranges = rangesByKey?.values().toArray().toSorted((a, b) => a.start - b.start) ?? [];
+	if (rangesByKey === undefined || ranges.length === 0) {
 		return null;
 	}
 
-	const edits: Edit[] = [];
+	const edits: TextEdit[] = [];
 	for (const name of names) {
-		const found = ofKey({source, places, ranges}, {name, old: value[name], next: wanted[name]});
+		const found = buildKeyEdits({source, locations: rangesByKey, ranges}, {name, old: value[name], next: desired[name]});
 		if (found === null) {
 			return null;
 		}
@@ -77,64 +77,64 @@ const ofMapping = (source: Source, value: Readonly<Record<string, JsonValue>>, w
 	return edits;
 };
 
-type Entries = {readonly source: Source; readonly places: ReadonlyMap<string | number, Range>; readonly ranges: readonly Range[]};
+type MappingEntries = {readonly source: YamlSource; readonly locations: ReadonlyMap<string | number, YamlRange>; readonly ranges: readonly YamlRange[]};
 
 type KeyChange = {readonly name: string; readonly old: JsonValue | undefined; readonly next: JsonValue | undefined};
 
 /** Returns null if the key cannot be located. `old` is undefined for an added key, and `next` for a removed one. */
-const ofKey = ({source, places, ranges}: Entries, {name, old, next}: KeyChange): readonly Edit[] | null => {
+const buildKeyEdits = ({source, locations: rangesByKey, ranges}: MappingEntries, {name, old, next}: KeyChange): readonly TextEdit[] | null => {
 	if (old === undefined) {
-		return [insertion(source, ranges[0]!, name, next!)];
+		return [buildInsertEdit(source, ranges[0]!, name, next!)];
 	}
 
-	if (next !== undefined && sameValue(old, next)) {
+	if (next !== undefined && isJsonEqual(old, next)) {
 		return [];
 	}
 
-	const range = places.get(name);
+	const range = rangesByKey.get(name);
 	if (range === undefined) {
 		return null;
 	}
 
 	if (next === undefined) {
-		const edit = removal(ranges, range);
+		const edit = buildRemoveEdit(ranges, range);
 		return edit === null ? null : [edit];
 	}
 
-	const start = behindKey(source.text, range);
-	return start === null ? null : editsOf(source, old, next, {start, end: range.end});
+	const start = findValueOffset(source.text, range);
+	return start === null ? null : buildValueEdits(source, old, next, {start, end: range.end});
 };
 
-const ofList = (source: Source, value: readonly JsonValue[], wanted: readonly JsonValue[]): readonly Edit[] | null => {
-	const places = source.places.get(value);
-	if (value.length !== wanted.length || places === undefined) {
+const buildListEdits = (source: YamlSource, value: readonly JsonValue[], desired: readonly JsonValue[]): readonly TextEdit[] | null => {
+	const rangesByKey = source.locations.get(value);
+	if (value.length !== desired.length || rangesByKey === undefined) {
 		return null;
 	}
 
 	return value.flatMap((item, index) => {
-		const range = places.get(index);
-		return range === undefined ? [] : editsOf(source, item, wanted[index]!, range);
+		const range = rangesByKey.get(index);
+		return range === undefined ? [] : buildValueEdits(source, item, desired[index]!, range);
 	});
 };
 
 /** Returns null if the collection must be replaced as a whole. */
-const inner = (source: Source, value: JsonValue, wanted: JsonValue): readonly Edit[] | null => {
-	if (isMapping(value) && isMapping(wanted)) {
-		return ofMapping(source, value, wanted);
+const buildCollectionEdits = (source: YamlSource, value: JsonValue, desired: JsonValue): readonly TextEdit[] | null => {
+	if (isMapping(value) && isMapping(desired)) {
+		return buildMappingEdits(source, value, desired);
 	}
 
-	return isList(value) && isList(wanted) ? ofList(source, value, wanted) : null;
+	return isList(value) && isList(desired) ? buildListEdits(source, value, desired) : null;
 };
 
-const editsOf = (source: Source, value: JsonValue, wanted: JsonValue, range: Range): readonly Edit[] => sameValue(value, wanted)
+const buildValueEdits = (source: YamlSource, value: JsonValue, desired: JsonValue, range: YamlRange): readonly TextEdit[] => isJsonEqual(value, desired)
 	? []
-	: inner(source, value, wanted) ?? [replacement(source, range, wanted)];
+	: buildCollectionEdits(source, value, desired) ?? [buildReplaceEdit(source, range, desired)];
 
-const applied = (text: string, edits: readonly Edit[]): string => {
+const applyTextEdits = (text: string, edits: readonly TextEdit[]): string => {
 	let result = '';
 	let position = 0;
-	for (const {start, end, text: put} of edits.toSorted((a, b) => a.start === b.start ? a.end - b.end : a.start - b.start)) {
-		result += text.slice(position, start) + put;
+	for (const {start, end, text: newText} of edits.toSorted((a, b) => a.start === b.start ? a.end - b.end : a.start - b.start)) {
+		result += text.slice(position, start) + newText;
 		position = Math.max(position, end);
 	}
 
@@ -147,18 +147,18 @@ const applied = (text: string, edits: readonly Edit[]): string => {
  * The result is verified by parsing it again. Returns null if the edit would change anything else, such as a value
  * shared through an alias or an integer that JavaScript rounds.
  */
-export const rewriteYaml = (text: string, wanted: JsonValue): string | null => {
-	const read = readYaml(linesOf(text), {hasPlaces: true});
-	if (!read.ok || read.places === null) {
+export const rewriteYaml = (text: string, desired: JsonValue): string | null => {
+	const parsed = parseHelmYaml(ensureTrailingNewline(text), {withRanges: true});
+	if (!parsed.ok || parsed.locations === null) {
 		return null;
 	}
 
-	const edits = editsOf({text, places: read.places}, read.value, wanted, {start: read.start, end: text.length});
-	if (edits.some(({start, end}) => read.rounded.some(offset => offset >= start && offset < end))) {
+	const edits = buildValueEdits({text, locations: parsed.locations}, parsed.value, desired, {start: parsed.start, end: text.length});
+	if (edits.some(({start, end}) => parsed.rounded.some(offset => offset >= start && offset < end))) {
 		return null;
 	}
 
-	const result = applied(text, edits);
-	const again = readYaml(linesOf(result));
-	return again.ok && sameValue(again.value, wanted) ? result : null;
+	const result = applyTextEdits(text, edits);
+	const reparsed = parseHelmYaml(ensureTrailingNewline(result));
+	return reparsed.ok && isJsonEqual(reparsed.value, desired) ? result : null;
 };

@@ -1,50 +1,50 @@
-import {code, isBlank, isBreak, isBreakOrEnd, isDigit} from './characters.ts';
-import {at, column, fail, push, readBreak, skipBreak, skipToBreak, type Scan} from './scan.ts';
+import {charCodes, isBlank, isLineBreak, isBreakOrEnd, isDigit} from './characters.ts';
+import {peekChar, getColumn, failScan, pushToken, readBreak, skipBreak, skipToBreak, type ScannerState} from './scan.ts';
 
-type Header = {readonly chomp: 'clip' | 'strip' | 'keep'; readonly increment: number};
+type BlockScalarHeader = {readonly chomp: 'clip' | 'strip' | 'keep'; readonly increment: number};
 
-const readChomp = (scan: Scan): Header['chomp'] | null => {
-	const char = at(scan);
-	if (char !== code.plus && char !== code.minus) {
+const readChompingIndicator = (scan: ScannerState): BlockScalarHeader['chomp'] | null => {
+	const char = peekChar(scan);
+	if (char !== charCodes.plus && char !== charCodes.minus) {
 		return null;
 	}
 
 	scan.position++;
-	return char === code.plus ? 'keep' : 'strip';
+	return char === charCodes.plus ? 'keep' : 'strip';
 };
 
-const readIncrement = (scan: Scan): number | null => {
-	const char = at(scan);
+const readIndentationIndicator = (scan: ScannerState): number | null => {
+	const char = peekChar(scan);
 	if (!isDigit(char)) {
 		return null;
 	}
 
-	if (char !== code.zero) {
+	if (char !== charCodes.zero) {
 		scan.position++;
 	}
 
-	return char - code.zero;
+	return char - charCodes.zero;
 };
 
 /** Reads the indicators after `|` or `>`. Fails the scan and returns null if they are invalid. */
-const readHeader = (scan: Scan): Header | null => {
-	const before = readChomp(scan);
-	const increment = readIncrement(scan);
-	const chomp = before ?? (increment === null ? null : readChomp(scan)) ?? 'clip';
-	while (isBlank(at(scan))) {
+const readBlockScalarHeader = (scan: ScannerState): BlockScalarHeader | null => {
+	const leadingChomp = readChompingIndicator(scan);
+	const increment = readIndentationIndicator(scan);
+	const chomp = leadingChomp ?? (increment === null ? null : readChompingIndicator(scan)) ?? 'clip';
+	while (isBlank(peekChar(scan))) {
 		scan.position++;
 	}
 
-	if (at(scan) === code.hash) {
+	if (peekChar(scan) === charCodes.hash) {
 		skipToBreak(scan);
 	}
 
-	if (increment === 0 || !isBreakOrEnd(at(scan))) {
-		fail(scan, 'invalid block scalar header');
+	if (increment === 0 || !isBreakOrEnd(peekChar(scan))) {
+		failScan(scan, 'invalid block scalar header');
 		return null;
 	}
 
-	if (isBreak(at(scan))) {
+	if (isLineBreak(peekChar(scan))) {
 		skipBreak(scan);
 	}
 
@@ -55,22 +55,22 @@ const readHeader = (scan: Scan): Header | null => {
  * Skips indentation and blank lines and returns their line breaks, or null if a tab is used as indentation. An `indent`
  * of 0 means not yet detected.
  */
-const skipEmptyLines = (scan: Scan, indent: number): {readonly breaks: string; readonly widest: number} | null => {
+const skipEmptyLines = (scan: ScannerState, indent: number): {readonly breaks: string; readonly widest: number} | null => {
 	let breaks = '';
 	let widest = 0;
 	for (;;) {
 		const limit = indent === 0 ? Infinity : indent;
-		while (column(scan) < limit && at(scan) === code.space) {
+		while (getColumn(scan) < limit && peekChar(scan) === charCodes.space) {
 			scan.position++;
 		}
 
-		widest = Math.max(widest, column(scan));
-		const char = at(scan);
-		if (char === code.tab && column(scan) < limit) {
+		widest = Math.max(widest, getColumn(scan));
+		const char = peekChar(scan);
+		if (char === charCodes.tab && getColumn(scan) < limit) {
 			return null;
 		}
 
-		if (!isBreak(char)) {
+		if (!isLineBreak(char)) {
 			return {breaks, widest};
 		}
 
@@ -79,28 +79,28 @@ const skipEmptyLines = (scan: Scan, indent: number): {readonly breaks: string; r
 };
 
 /** Scans a literal (`|`) or folded (`>`) block scalar. */
-export const scanBlockScalar = (scan: Scan, isFolded: boolean): void => {
+export const scanBlockScalar = (scan: ScannerState, isFolded: boolean): void => {
 	const start = scan.position;
 	scan.position++;
-	const header = readHeader(scan);
+	const header = readBlockScalarHeader(scan);
 	if (header === null) {
 		return;
 	}
 
 	let indent = header.increment === 0 ? 0 : Math.max(scan.indent, 0) + header.increment;
-	let empty = skipEmptyLines(scan, indent);
-	indent = indent === 0 ? Math.max(empty?.widest ?? 0, scan.indent + 1, 1) : indent;
+	let emptyLines = skipEmptyLines(scan, indent);
+	indent = indent === 0 ? Math.max(emptyLines?.widest ?? 0, scan.indent + 1, 1) : indent;
 	let content = '';
 	let lineBreak = '';
 	let end = scan.position;
 	let wasIndented = false;
 
-	while (empty !== null && column(scan) === indent && scan.position < scan.text.length) {
-		const isIndented = isBlank(at(scan));
+	while (emptyLines !== null && getColumn(scan) === indent && scan.position < scan.text.length) {
+		const isIndented = isBlank(peekChar(scan));
 		if (isFolded && !wasIndented && !isIndented && lineBreak === '\n') {
-			content += empty.breaks === '' ? ' ' : empty.breaks;
+			content += emptyLines.breaks === '' ? ' ' : emptyLines.breaks;
 		} else {
-			content += lineBreak + empty.breaks;
+			content += lineBreak + emptyLines.breaks;
 		}
 
 		wasIndented = isIndented;
@@ -109,14 +109,14 @@ export const scanBlockScalar = (scan: Scan, isFolded: boolean): void => {
 		end = scan.position;
 		content += scan.text.slice(from, end);
 		lineBreak = end < scan.text.length ? readBreak(scan) : '';
-		empty = skipEmptyLines(scan, indent);
+		emptyLines = skipEmptyLines(scan, indent);
 	}
 
-	if (empty === null) {
-		fail(scan, 'a block scalar is indented with a tab instead of spaces');
+	if (emptyLines === null) {
+		failScan(scan, 'a block scalar is indented with a tab instead of spaces');
 		return;
 	}
 
-	const tail = header.chomp === 'strip' ? '' : lineBreak + (header.chomp === 'keep' ? empty.breaks : '');
-	push(scan, 'scalar', start, {text: content + tail, end});
+	const tail = header.chomp === 'strip' ? '' : lineBreak + (header.chomp === 'keep' ? emptyLines.breaks : '');
+	pushToken(scan, 'scalar', start, {text: content + tail, end});
 };

@@ -1,72 +1,72 @@
 import type {JsonValue} from '../../record/types.ts';
-import {addItem, addPair, valueUnless, type Collected, type Stops} from './collections.ts';
-import {nothing, refuse, settle, type Composer} from './composer.ts';
-import type {Draft} from './mapping.ts';
-import {peek, take} from './tokens.ts';
+import {addSequenceItem, addMappingPair, parseOptionalValue, type PartialSequence, type TerminatorTokens} from './collections.ts';
+import {composeEmptyNode, failParse, setLastNode, type Composer} from './composer.ts';
+import type {PartialMapping} from './mapping.ts';
+import {peekToken, takeToken} from './tokens.ts';
 
-const blockStops: Stops = new Set(['key', 'value', 'block-end', 'stop']);
-const entryStops: Stops = new Set(['entry', 'block-end', 'stop']);
-const indentlessStops: Stops = new Set(['entry', 'key', 'value', 'block-end', 'stop']);
+const blockMappingTerminators: TerminatorTokens = new Set(['key', 'value', 'block-end', 'stop']);
+const blockSequenceTerminators: TerminatorTokens = new Set(['entry', 'block-end', 'stop']);
+const indentlessTerminators: TerminatorTokens = new Set(['entry', 'key', 'value', 'block-end', 'stop']);
 
 /** Consumes tokens up to and including the mapping's `block-end`. */
-export function blockMapping(composer: Composer): JsonValue {
+export function parseBlockMapping(composer: Composer): JsonValue {
 	const {scan} = composer;
-	const draft: Draft = {};
+	const mapping: PartialMapping = {};
 	let size = 1;
-	take(scan);
+	takeToken(scan);
 	function readValue(): JsonValue {
-		if (peek(scan).kind !== 'value') {
-			return nothing(composer);
+		if (peekToken(scan).kind !== 'value') {
+			return composeEmptyNode(composer);
 		}
 
-		composer.node.end = take(scan).end;
-		return valueUnless(composer, blockStops, 'indentless');
+		composer.node.end = takeToken(scan).end;
+		return parseOptionalValue(composer, blockMappingTerminators, 'indentless');
 	}
 
-	while (peek(scan).kind === 'key') {
-		take(scan);
-		size += addPair(composer, draft, {context: 'indentless', stops: blockStops}, readValue);
+	while (peekToken(scan).kind === 'key') {
+		takeToken(scan);
+		size += addMappingPair(composer, mapping, {context: 'indentless', terminators: blockMappingTerminators}, readValue);
 	}
 
-	if (peek(scan).kind !== 'block-end') {
-		return refuse(composer, 'expected a mapping key', peek(scan).start);
+	if (peekToken(scan).kind !== 'block-end') {
+		return failParse(composer, 'expected a mapping key', peekToken(scan).start);
 	}
 
-	take(scan);
-	settle(composer, 'mapping', size);
-	return draft;
+	takeToken(scan);
+	setLastNode(composer, 'mapping', size);
+	return mapping;
 }
 
 /** Parses a sequence that is indented further than its parent. */
-export function blockSequence(composer: Composer): JsonValue {
+export function parseBlockSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
-	const collected: Collected = {items: [], size: 1};
-	take(scan);
-	while (peek(scan).kind === 'entry') {
-		composer.node.end = take(scan).end;
-		const {start} = peek(scan);
-		collected.size += addItem(composer, collected, start, valueUnless(composer, entryStops, 'block'));
+	const sequence: PartialSequence = {items: [], size: 1};
+	takeToken(scan);
+	while (peekToken(scan).kind === 'entry') {
+		composer.node.end = takeToken(scan).end;
+		const {start} = peekToken(scan);
+		sequence.size += addSequenceItem(composer, sequence, start, parseOptionalValue(composer, blockSequenceTerminators, 'block'));
 	}
 
-	if (peek(scan).kind !== 'block-end') {
-		return refuse(composer, 'expected a list item', peek(scan).start);
+	if (peekToken(scan).kind !== 'block-end') {
+		return failParse(composer, 'expected a list item', peekToken(scan).start);
 	}
 
-	take(scan);
-	settle(composer, 'sequence', collected.size);
-	return collected.items;
+	takeToken(scan);
+	setLastNode(composer, 'sequence', sequence.size);
+	return sequence.items;
 }
 
 /** Parses a sequence whose dashes align with its parent key. Such a sequence has no start or end token. */
-export function indentlessSequence(composer: Composer): JsonValue {
+export function parseIndentlessSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
-	const collected: Collected = {items: [], size: 1};
-	while (peek(scan).kind === 'entry') {
-		composer.node.end = take(scan).end;
-		const {start} = peek(scan);
-		collected.size += addItem(composer, collected, start, valueUnless(composer, indentlessStops, 'block'));
+	const sequence: PartialSequence = {items: [], size: 1};
+	while (peekToken(scan).kind === 'entry') {
+		composer.node.end = takeToken(scan).end;
+		const {start} = peekToken(scan);
+		sequence.size += addSequenceItem(composer, sequence, start, parseOptionalValue(composer, indentlessTerminators, 'block'));
 	}
 
-	settle(composer, 'sequence', collected.size);
-	return collected.items;
+	setLastNode(composer, 'sequence', sequence.size);
+	return sequence.items;
 }

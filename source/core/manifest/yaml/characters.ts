@@ -1,6 +1,6 @@
 /** Code points with a meaning in YAML 1.1. NaN represents the end of the input. */
 
-export const code = {
+export const charCodes = {
 	tab: 0x09,
 	lineFeed: 0x0A,
 	carriageReturn: 0x0D,
@@ -35,28 +35,28 @@ export const code = {
 	paragraphSeparator: 0x20_29,
 } as const;
 
-const breaksBeyondAscii: ReadonlySet<number> = new Set([code.nextLine, code.lineSeparator, code.paragraphSeparator]);
+const unicodeLineBreaks: ReadonlySet<number> = new Set([charCodes.nextLine, charCodes.lineSeparator, charCodes.paragraphSeparator]);
 
 /** YAML 1.1 also treats NEL, LS and PS as line breaks. */
-export const isBreak = (char: number): boolean => char <= code.carriageReturn ? char === code.lineFeed || char === code.carriageReturn : char >= code.nextLine && breaksBeyondAscii.has(char);
+export const isLineBreak = (char: number): boolean => char <= charCodes.carriageReturn ? char === charCodes.lineFeed || char === charCodes.carriageReturn : char >= charCodes.nextLine && unicodeLineBreaks.has(char);
 
-export const isBlank = (char: number): boolean => char === code.space || char === code.tab;
+export const isBlank = (char: number): boolean => char === charCodes.space || char === charCodes.tab;
 
-export const isBreakOrEnd = (char: number): boolean => isBreak(char) || Number.isNaN(char);
+export const isBreakOrEnd = (char: number): boolean => isLineBreak(char) || Number.isNaN(char);
 
 /** Most indicators must be followed by whitespace or the end of the input. */
-export const isGap = (char: number): boolean => isBlank(char) || isBreakOrEnd(char);
+export const isWhitespaceOrEnd = (char: number): boolean => isBlank(char) || isBreakOrEnd(char);
 
 /** Characters allowed in anchor names and tag handles. */
-export const isWord = (char: number): boolean => (char >= 0x61 && char <= 0x7A) || (char >= 0x41 && char <= 0x5A) || (char >= code.zero && char <= code.nine) || char === 0x5F || char === code.minus;
+export const isAnchorCharacter = (char: number): boolean => (char >= 0x61 && char <= 0x7A) || (char >= 0x41 && char <= 0x5A) || (char >= charCodes.zero && char <= charCodes.nine) || char === 0x5F || char === charCodes.minus;
 
-export const isDigit = (char: number): boolean => char >= code.zero && char <= code.nine;
+export const isDigit = (char: number): boolean => char >= charCodes.zero && char <= charCodes.nine;
 
 /**
  * Control characters and noncharacters, which Helm rejects anywhere (`control characters are not allowed`). Byte order
  * marks are allowed.
  */
-const forbidden = /[^\t\n\r\u{20}-\u{7E}\u{85}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/v;
+const forbiddenCharacterPattern = /[^\t\n\r\u{20}-\u{7E}\u{85}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/v;
 
 /** Returns the offset of the first forbidden character, or -1. */
-export const findForbidden = (text: string): number => text.search(forbidden);
+export const findForbiddenCharacter = (text: string): number => text.search(forbiddenCharacterPattern);

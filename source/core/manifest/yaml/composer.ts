@@ -1,16 +1,16 @@
 import type {JsonValue} from '../../record/types.ts';
 import type {KeyTypes} from './mapping.ts';
-import {resolvePlain, resolveTagged, type ScalarType} from './resolve.ts';
-import {fail, type Scan, type Token} from './scan.ts';
+import {resolvePlainScalar, resolveTaggedScalar, type ScalarType} from './resolve.ts';
+import {failScan, type ScannerState, type Token} from './scan.ts';
 
-export type Range = {readonly start: number; readonly end: number};
+export type YamlRange = {readonly start: number; readonly end: number};
 
 /** The source ranges of each collection's entries, by key or index. */
-export type Places = ReadonlyMap<object, ReadonlyMap<string | number, Range>>;
+export type YamlRangeMap = ReadonlyMap<object, ReadonlyMap<string | number, YamlRange>>;
 
 type NodeType = ScalarType | 'sequence' | 'mapping' | 'merge';
 
-type Node = {
+type NodeInfo = {
 	type: NodeType;
 	/** The number of nodes that Helm's parser decodes, counting every alias expansion. */
 	size: number;
@@ -18,24 +18,24 @@ type Node = {
 	digits: string | null;
 };
 
-export type Anchor = Node & {value: JsonValue; isOpen: boolean};
+export type Anchor = NodeInfo & {value: JsonValue; isOpen: boolean};
 
 /**
  * Which nodes are allowed: `block` adds indented collections, and `indentless` also allows a sequence aligned with its
  * key.
  */
-export type Context = 'flow' | 'block' | 'indentless';
+export type NodeContext = 'flow' | 'block' | 'indentless';
 
 export type Composer = {
 	/** Parses the next node. Collection parsers recurse through this field to avoid an import cycle. */
-	readonly compose: (composer: Composer, context: Context) => JsonValue;
-	readonly scan: Scan;
+	readonly compose: (composer: Composer, context: NodeContext) => JsonValue;
+	readonly scan: ScannerState;
 	readonly anchors: Map<string, Anchor>;
 	readonly handles: Map<string, string>;
-	readonly places: Map<object, Map<string | number, Range>> | null;
+	readonly locations: Map<object, Map<string | number, YamlRange>> | null;
 	readonly keyTypes: KeyTypes;
 	/** The most recently parsed node. */
-	readonly node: Node & {isAlias: boolean; end: number};
+	readonly node: NodeInfo & {isAlias: boolean; end: number};
 	depth: number;
 	decoded: number;
 	aliased: number;
@@ -45,12 +45,12 @@ export type Composer = {
 	readonly ambiguous: number[];
 };
 
-export const createComposer = (scan: Scan, hasPlaces: boolean, compose: Composer['compose']): Composer => ({
+export const createComposer = (scan: ScannerState, trackRanges: boolean, compose: Composer['compose']): Composer => ({
 	compose,
 	scan,
 	anchors: new Map(),
 	handles: new Map([['!', '!'], ['!!', 'tag:yaml.org,2002:']]),
-	places: hasPlaces ? new Map() : null,
+	locations: trackRanges ? new Map() : null,
 	keyTypes: new Map(),
 	node: {type: 'null', size: 1, digits: null, isAlias: false, end: 0},
 	depth: 0,
@@ -60,46 +60,46 @@ export const createComposer = (scan: Scan, hasPlaces: boolean, compose: Composer
 	ambiguous: [],
 });
 
-export const settle = ({node}: Composer, type: NodeType, size: number, digits: string | null = null): void => {
+export const setLastNode = ({node}: Composer, type: NodeType, size: number, digits: string | null = null): void => {
 	node.type = type;
 	node.size = size;
 	node.digits = digits;
 	node.isAlias = false;
 };
 
-export const nothing = (composer: Composer): null => {
+export const composeEmptyNode = (composer: Composer): null => {
 	composer.decoded++;
-	settle(composer, 'null', 1);
+	setLastNode(composer, 'null', 1);
 	return null;
 };
 
-export const unclosed = 'unclosed bracket';
+export const unclosedBracketMessage = 'unclosed bracket';
 
-export const refuse = (composer: Composer, message: string, offset: number): null => {
-	fail(composer.scan, message, offset);
-	return nothing(composer);
+export const failParse = (composer: Composer, message: string, offset: number): null => {
+	failScan(composer.scan, message, offset);
+	return composeEmptyNode(composer);
 };
 
 /**
  * The goyaml.v2 limit on the share of decoded nodes that come from aliases: 99% up to 400,000 nodes, falling to 10% at
  * 4,000,000.
  */
-const allowedShare = (decoded: number): number => 0.99 - (0.89 * Math.min(Math.max((decoded - 400_000) / 3_600_000, 0), 1));
+const getAllowedAliasRatio = (decoded: number): number => 0.99 - (0.89 * Math.min(Math.max((decoded - 400_000) / 3_600_000, 0), 1));
 
 /** Returns the anchored value by reference, without copying it. */
 export const readAlias = (composer: Composer, {text, start, end}: Token): JsonValue => {
 	const anchor = composer.anchors.get(text);
 	if (anchor === undefined || anchor.isOpen) {
-		return refuse(composer, anchor === undefined ? 'an alias refers to an unknown anchor' : 'an anchor contains an alias to itself', start);
+		return failParse(composer, anchor === undefined ? 'an alias refers to an unknown anchor' : 'an anchor contains an alias to itself', start);
 	}
 
 	composer.decoded += anchor.size + 1;
 	composer.aliased += anchor.size;
-	if (composer.aliased > 100 && composer.decoded > 1000 && composer.aliased / composer.decoded > allowedShare(composer.decoded)) {
-		return refuse(composer, 'alias expansion exceeds Helm\'s limit', start);
+	if (composer.aliased > 100 && composer.decoded > 1000 && composer.aliased / composer.decoded > getAllowedAliasRatio(composer.decoded)) {
+		return failParse(composer, 'alias expansion exceeds Helm\'s limit', start);
 	}
 
-	settle(composer, anchor.type === 'merge' ? 'string' : anchor.type, anchor.size + 1, anchor.digits);
+	setLastNode(composer, anchor.type === 'merge' ? 'string' : anchor.type, anchor.size + 1, anchor.digits);
 	composer.node.isAlias = true;
 	composer.node.end = end;
 	return anchor.value;
@@ -111,30 +111,30 @@ export const readScalar = (composer: Composer, {text, plain, start, end}: Pick<T
 	composer.decoded++;
 	composer.node.end = end;
 	if (text === '<<' && (tag === '' ? plain : tag === '!' || tag === mergeTag)) {
-		settle(composer, 'merge', 1);
+		setLastNode(composer, 'merge', 1);
 		return text;
 	}
 
 	if (tag === '' && !plain) {
-		settle(composer, 'string', 1);
+		setLastNode(composer, 'string', 1);
 		return text;
 	}
 
-	const scalar = tag === '' ? resolvePlain(text) : resolveTagged(tag, text);
+	const scalar = tag === '' ? resolvePlainScalar(text) : resolveTaggedScalar(tag, text);
 	if (scalar === null) {
-		return refuse(composer, 'a value does not match the type of its tag', start);
+		return failParse(composer, 'a value does not match the type of its tag', start);
 	}
 
-	settle(composer, scalar.type, 1, scalar.digits);
+	setLastNode(composer, scalar.type, 1, scalar.digits);
 	return scalar.value;
 };
 
 /** Records the source range of a collection entry, from `start` to the end of the last parsed node. */
-export const notePlace = ({places, node}: Composer, collection: object, key: string | number, start: number): void => {
-	if (places === null) {
+export const recordEntryRange = ({locations: ranges, node}: Composer, collection: object, key: string | number, start: number): void => {
+	if (ranges === null) {
 		return;
 	}
 
-	const parts = places.get(collection) ?? new Map<string | number, Range>();
-	places.set(collection, parts.set(key, {start, end: Math.max(node.end, start)}));
+	const parts = ranges.get(collection) ?? new Map<string | number, YamlRange>();
+	ranges.set(collection, parts.set(key, {start, end: Math.max(node.end, start)}));
 };

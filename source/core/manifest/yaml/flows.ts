@@ -1,87 +1,87 @@
 import type {JsonValue} from '../../record/types.ts';
-import {addItem, addPair, valueNode, valueUnless, type Collected, type Stops} from './collections.ts';
-import {nothing, refuse, settle, unclosed, type Composer} from './composer.ts';
-import type {Draft} from './mapping.ts';
-import {peek, take} from './tokens.ts';
+import {addSequenceItem, addMappingPair, parseValueNode, parseOptionalValue, type PartialSequence, type TerminatorTokens} from './collections.ts';
+import {composeEmptyNode, failParse, setLastNode, unclosedBracketMessage, type Composer} from './composer.ts';
+import type {PartialMapping} from './mapping.ts';
+import {peekToken, takeToken} from './tokens.ts';
 
-const listStops: Stops = new Set(['flow-entry', 'flow-sequence-end', 'stop']);
-const mappingStops: Stops = new Set(['flow-entry', 'flow-mapping-end', 'stop']);
+const flowSequenceTerminators: TerminatorTokens = new Set(['flow-entry', 'flow-sequence-end', 'stop']);
+const flowMappingTerminators: TerminatorTokens = new Set(['flow-entry', 'flow-mapping-end', 'stop']);
 
 /** Consumes the comma between two flow entries. Fails the parse and returns false if it is missing. */
-const nextPart = (composer: Composer, isFirst: boolean): boolean => {
+const consumeFlowSeparator = (composer: Composer, isFirst: boolean): boolean => {
 	const {scan} = composer;
 	if (isFirst) {
 		return true;
 	}
 
-	const {kind, start} = peek(scan);
+	const {kind, start} = peekToken(scan);
 	if (kind !== 'flow-entry') {
-		refuse(composer, kind === 'stop' ? unclosed : 'a comma or a closing bracket is missing', start);
+		failParse(composer, kind === 'stop' ? unclosedBracketMessage : 'a comma or a closing bracket is missing', start);
 		return false;
 	}
 
-	take(scan);
+	takeToken(scan);
 	return true;
 };
 
-function flowValue(composer: Composer, stops: Stops): JsonValue {
+function parseFlowValue(composer: Composer, terminators: TerminatorTokens): JsonValue {
 	const {scan} = composer;
-	if (peek(scan).kind !== 'value') {
-		return nothing(composer);
+	if (peekToken(scan).kind !== 'value') {
+		return composeEmptyNode(composer);
 	}
 
-	take(scan);
-	return valueUnless(composer, stops, 'flow');
+	takeToken(scan);
+	return parseOptionalValue(composer, terminators, 'flow');
 }
 
-function nothingThere(composer: Composer): JsonValue {
-	return nothing(composer);
+function parseOmittedValue(composer: Composer): JsonValue {
+	return composeEmptyNode(composer);
 }
 
 /** `[a: b]` is a sequence that contains a single-pair mapping. */
-function flowPair(composer: Composer): JsonValue {
-	const draft: Draft = {};
-	take(composer.scan);
+function parseFlowPair(composer: Composer): JsonValue {
+	const mapping: PartialMapping = {};
+	takeToken(composer.scan);
 	composer.decoded++;
-	const size = addPair(composer, draft, {context: 'flow', stops: listStops}, () => flowValue(composer, listStops));
-	settle(composer, 'mapping', size + 1);
-	return draft;
+	const size = addMappingPair(composer, mapping, {context: 'flow', terminators: flowSequenceTerminators}, () => parseFlowValue(composer, flowSequenceTerminators));
+	setLastNode(composer, 'mapping', size + 1);
+	return mapping;
 }
 
-export function flowSequence(composer: Composer): JsonValue {
+export function parseFlowSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
-	const collected: Collected = {items: [], size: 1};
-	take(scan);
-	for (let isFirst = true; peek(scan).kind !== 'flow-sequence-end' && nextPart(composer, isFirst); isFirst = false) {
-		const {kind, start} = peek(scan);
+	const sequence: PartialSequence = {items: [], size: 1};
+	takeToken(scan);
+	for (let isFirst = true; peekToken(scan).kind !== 'flow-sequence-end' && consumeFlowSeparator(composer, isFirst); isFirst = false) {
+		const {kind, start} = peekToken(scan);
 		if (kind !== 'flow-sequence-end') {
-			collected.size += addItem(composer, collected, start, kind === 'key' ? flowPair(composer) : valueNode(composer, 'flow'));
+			sequence.size += addSequenceItem(composer, sequence, start, kind === 'key' ? parseFlowPair(composer) : parseValueNode(composer, 'flow'));
 		}
 	}
 
-	const {end} = take(scan);
-	settle(composer, 'sequence', collected.size);
+	const {end} = takeToken(scan);
+	setLastNode(composer, 'sequence', sequence.size);
 	composer.node.end = end;
-	return collected.items;
+	return sequence.items;
 }
 
-export function flowMapping(composer: Composer): JsonValue {
+export function parseFlowMapping(composer: Composer): JsonValue {
 	const {scan} = composer;
-	const draft: Draft = {};
+	const mapping: PartialMapping = {};
 	let size = 1;
-	take(scan);
-	for (let isFirst = true; peek(scan).kind !== 'flow-mapping-end' && nextPart(composer, isFirst); isFirst = false) {
-		const {kind} = peek(scan);
+	takeToken(scan);
+	for (let isFirst = true; peekToken(scan).kind !== 'flow-mapping-end' && consumeFlowSeparator(composer, isFirst); isFirst = false) {
+		const {kind} = peekToken(scan);
 		if (kind === 'key') {
-			take(scan);
-			size += addPair(composer, draft, {context: 'flow', stops: mappingStops}, () => flowValue(composer, mappingStops));
+			takeToken(scan);
+			size += addMappingPair(composer, mapping, {context: 'flow', terminators: flowMappingTerminators}, () => parseFlowValue(composer, flowMappingTerminators));
 		} else if (kind !== 'flow-mapping-end') {
-			size += addPair(composer, draft, {context: 'flow', stops: mappingStops}, () => nothingThere(composer));
+			size += addMappingPair(composer, mapping, {context: 'flow', terminators: flowMappingTerminators}, () => parseOmittedValue(composer));
 		}
 	}
 
-	const {end} = take(scan);
-	settle(composer, 'mapping', size);
+	const {end} = takeToken(scan);
+	setLastNode(composer, 'mapping', size);
 	composer.node.end = end;
-	return draft;
+	return mapping;
 }

@@ -1,18 +1,18 @@
-import {defineKey} from '../../record/define-key.ts';
+import {setOwnProperty} from '../../record/define-key.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {floatKey} from './float-key.ts';
+import {formatFloatKey} from './float-key.ts';
 import type {ScalarType} from './resolve.ts';
 
 /** The original key types of each mapping that has a non-string key. */
 export type KeyTypes = Map<object, Map<string, ScalarType>>;
 
-export type Draft = Record<string, JsonValue>;
+export type PartialMapping = Record<string, JsonValue>;
 
 /**
  * Converts a key to its JSON string. Returns null for keys that Helm rejects: null, collections and integers above
  * int64. `digits` is the exact form of an unsafe integer.
  */
-export const keyText = (type: string, value: JsonValue, digits: string | null): string | null => {
+export const stringifyMappingKey = (type: string, value: JsonValue, digits: string | null): string | null => {
 	switch (type) {
 		case 'string': {
 			return value as string;
@@ -24,7 +24,7 @@ export const keyText = (type: string, value: JsonValue, digits: string | null): 
 		}
 
 		case 'float': {
-			return floatKey(value as number);
+			return formatFloatKey(value as number);
 		}
 
 		default: {
@@ -37,25 +37,25 @@ export const keyText = (type: string, value: JsonValue, digits: string | null): 
  * The last duplicate wins. Returns false if a key of another type has the same string form, such as `1` and `"1"`,
  * because Helm then picks one at random.
  */
-export const setKey = (types: KeyTypes, draft: Draft, key: {readonly text: string; readonly type: ScalarType}, value: JsonValue): boolean => {
+export const setMappingKey = (types: KeyTypes, mapping: PartialMapping, key: {readonly text: string; readonly type: ScalarType}, value: JsonValue): boolean => {
 	const {text, type} = key;
-	const known = types.get(draft);
-	if (type === 'string' && known === undefined) {
-		defineKey(draft, text, value);
+	const knownTypes = types.get(mapping);
+	if (type === 'string' && knownTypes === undefined) {
+		setOwnProperty(mapping, text, value);
 		return true;
 	}
 
-	const before = Object.hasOwn(draft, text) ? known?.get(text) ?? 'string' : type;
-	types.set(draft, (known ?? new Map<string, ScalarType>()).set(text, type));
-	defineKey(draft, text, value);
-	return before === type;
+	const previousType = Object.hasOwn(mapping, text) ? knownTypes?.get(text) ?? 'string' : type;
+	types.set(mapping, (knownTypes ?? new Map<string, ScalarType>()).set(text, type));
+	setOwnProperty(mapping, text, value);
+	return previousType === type;
 };
 
 /**
  * As in Helm, merged keys override earlier keys, although the YAML spec lets explicit keys always win. Returns false if
  * a key is ambiguous.
  */
-export const merge = (types: KeyTypes, draft: Draft, source: Readonly<Record<string, JsonValue>>): boolean => {
-	const known = types.get(source);
-	return Object.entries(source).map(([text, value]) => setKey(types, draft, {text, type: known?.get(text) ?? 'string'}, value)).every(Boolean);
+export const mergeMappingKeys = (types: KeyTypes, mapping: PartialMapping, source: Readonly<Record<string, JsonValue>>): boolean => {
+	const knownTypes = types.get(source);
+	return Object.entries(source).map(([text, value]) => setMappingKey(types, mapping, {text, type: knownTypes?.get(text) ?? 'string'}, value)).every(Boolean);
 };

@@ -1,19 +1,19 @@
-import {code, isBlank, isBreak, isGap} from './characters.ts';
-import {at, column, fail, push, readBreak, skipBreak, type Scan} from './scan.ts';
+import {charCodes, isBlank, isLineBreak, isWhitespaceOrEnd} from './characters.ts';
+import {peekChar, getColumn, failScan, pushToken, readBreak, skipBreak, type ScannerState} from './scan.ts';
 
-const endsInFlow: ReadonlySet<number> = new Set([code.comma, code.question, code.openBracket, code.closeBracket, code.openBrace, code.closeBrace]);
+const flowScalarTerminators: ReadonlySet<number> = new Set([charCodes.comma, charCodes.question, charCodes.openBracket, charCodes.closeBracket, charCodes.openBrace, charCodes.closeBrace]);
 
 /** Whether the scanner is at a `---` or `...` marker at the start of a line. */
-export const isDocumentMark = (scan: Scan): boolean => column(scan) === 0
+export const isDocumentMarker = (scan: ScannerState): boolean => getColumn(scan) === 0
 	&& (scan.text.startsWith('---', scan.position) || scan.text.startsWith('...', scan.position))
-	&& isGap(at(scan, 3));
+	&& isWhitespaceOrEnd(peekChar(scan, 3));
 
 /** Returns the offset of the next whitespace or plain scalar terminator. */
-const endOfRun = ({text, position, flow}: Scan): number => {
+const findPlainRunEnd = ({text, position, flow}: ScannerState): number => {
 	let end = position;
 	for (;;) {
 		const char = text.codePointAt(end) ?? NaN;
-		if (isGap(char) || (char === code.colon && isGap(text.codePointAt(end + 1) ?? NaN)) || (flow > 0 && endsInFlow.has(char))) {
+		if (isWhitespaceOrEnd(char) || (char === charCodes.colon && isWhitespaceOrEnd(text.codePointAt(end + 1) ?? NaN)) || (flow > 0 && flowScalarTerminators.has(char))) {
 			return end;
 		}
 
@@ -22,38 +22,38 @@ const endOfRun = ({text, position, flow}: Scan): number => {
 };
 
 /** YAML line folding: a single line feed becomes a space, several lose the first one, and LS and PS are preserved. */
-export const fold = (first: string, rest: string): string => first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
+export const foldLineBreaks = (first: string, rest: string): string => first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
 
 /** `folded` is null if no line break was skipped. `isTabbed` means that a tab was used as indentation. */
-const skipGap = (scan: Scan, indent: number): {readonly folded: string | null; readonly isTabbed: boolean} => {
+const skipPlainWhitespace = (scan: ScannerState, indent: number): {readonly folded: string | null; readonly isTabbed: boolean} => {
 	let first = '';
 	let rest = '';
 	for (;;) {
-		const char = at(scan);
+		const char = peekChar(scan);
 		if (isBlank(char)) {
-			if (first !== '' && char === code.tab && column(scan) < indent) {
+			if (first !== '' && char === charCodes.tab && getColumn(scan) < indent) {
 				return {folded: null, isTabbed: true};
 			}
 
 			scan.position++;
-		} else if (char === code.lineFeed && first === '') {
+		} else if (char === charCodes.lineFeed && first === '') {
 			first = '\n';
 			skipBreak(scan);
-		} else if (isBreak(char)) {
-			const read = readBreak(scan);
+		} else if (isLineBreak(char)) {
+			const lineBreak = readBreak(scan);
 			if (first === '') {
-				first = read;
+				first = lineBreak;
 			} else {
-				rest += read;
+				rest += lineBreak;
 			}
 		} else {
-			return {folded: first === '' ? null : fold(first, rest), isTabbed: false};
+			return {folded: first === '' ? null : foldLineBreaks(first, rest), isTabbed: false};
 		}
 	}
 };
 
 /** Scans an unquoted scalar, including indented continuation lines. */
-export const scanPlain = (scan: Scan): void => {
+export const scanPlainScalar = (scan: ScannerState): void => {
 	const start = scan.position;
 	const indent = scan.indent + 1;
 	let content = '';
@@ -61,8 +61,8 @@ export const scanPlain = (scan: Scan): void => {
 	let end = start;
 	let folded: string | null = null;
 
-	while (!isDocumentMark(scan) && at(scan) !== code.hash) {
-		const runEnd = endOfRun(scan);
+	while (!isDocumentMarker(scan) && peekChar(scan) !== charCodes.hash) {
+		const runEnd = findPlainRunEnd(scan);
 		if (runEnd > scan.position) {
 			if (folded !== null) {
 				content += scan.text.slice(from, end) + folded;
@@ -74,24 +74,24 @@ export const scanPlain = (scan: Scan): void => {
 			end = runEnd;
 		}
 
-		const char = at(scan);
-		if (!isBlank(char) && !isBreak(char)) {
+		const char = peekChar(scan);
+		if (!isBlank(char) && !isLineBreak(char)) {
 			break;
 		}
 
-		const gap = skipGap(scan, indent);
+		const gap = skipPlainWhitespace(scan, indent);
 		if (gap.isTabbed) {
-			fail(scan, 'a line is indented with a tab instead of spaces');
+			failScan(scan, 'a line is indented with a tab instead of spaces');
 			return;
 		}
 
 		folded = gap.folded ?? folded;
-		if (scan.flow === 0 && column(scan) < indent) {
+		if (scan.flow === 0 && getColumn(scan) < indent) {
 			break;
 		}
 	}
 
-	push(scan, 'scalar', start, {text: content + scan.text.slice(from, end), plain: true, end});
+	pushToken(scan, 'scalar', start, {text: content + scan.text.slice(from, end), plain: true, end});
 	if (folded !== null) {
 		scan.isKeyAllowed = true;
 	}

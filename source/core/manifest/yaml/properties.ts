@@ -1,36 +1,36 @@
 /** Anchors, aliases, tags and directives. */
-import {code, isBlank, isBreakOrEnd, isGap, isWord} from './characters.ts';
-import {at, fail, push, skipToBreak, type Scan} from './scan.ts';
+import {charCodes, isBlank, isBreakOrEnd, isWhitespaceOrEnd, isAnchorCharacter} from './characters.ts';
+import {peekChar, failScan, pushToken, skipToBreak, type ScannerState} from './scan.ts';
 
-const behindAnchor: ReadonlySet<number> = new Set([code.question, code.colon, code.comma, code.closeBracket, code.closeBrace, code.percent, code.at, code.backtick]);
+const anchorTerminators: ReadonlySet<number> = new Set([charCodes.question, charCodes.colon, charCodes.comma, charCodes.closeBracket, charCodes.closeBrace, charCodes.percent, charCodes.at, charCodes.backtick]);
 
-const readWord = (scan: Scan): string => {
+const readIdentifier = (scan: ScannerState): string => {
 	const from = scan.position;
-	while (isWord(at(scan))) {
+	while (isAnchorCharacter(peekChar(scan))) {
 		scan.position++;
 	}
 
 	return scan.text.slice(from, scan.position);
 };
 
-export const scanAnchor = (scan: Scan, kind: 'alias' | 'anchor'): void => {
+export const scanAnchor = (scan: ScannerState, kind: 'alias' | 'anchor'): void => {
 	const start = scan.position;
 	scan.position++;
-	const text = readWord(scan);
-	if (text === '' || !(isGap(at(scan)) || behindAnchor.has(at(scan)))) {
-		fail(scan, kind === 'anchor' ? 'an anchor name must be alphanumeric' : 'an alias name must be alphanumeric', start);
+	const text = readIdentifier(scan);
+	if (text === '' || !(isWhitespaceOrEnd(peekChar(scan)) || anchorTerminators.has(peekChar(scan)))) {
+		failScan(scan, kind === 'anchor' ? 'an anchor name must be alphanumeric' : 'an alias name must be alphanumeric', start);
 		return;
 	}
 
-	push(scan, kind, start, {text});
+	pushToken(scan, kind, start, {text});
 };
 
-const uriText = /[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]*/vy;
+const tagUriPattern = /[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]*/vy;
 
 /** Reads a tag suffix. Returns null if its percent-encoding is invalid. */
-const readUri = (scan: Scan): string | null => {
-	uriText.lastIndex = scan.position;
-	const text = uriText.exec(scan.text)?.[0] ?? '';
+const readTagUri = (scan: ScannerState): string | null => {
+	tagUriPattern.lastIndex = scan.position;
+	const text = tagUriPattern.exec(scan.text)?.[0] ?? '';
 	scan.position += text.length;
 	try {
 		return decodeURIComponent(text);
@@ -40,10 +40,10 @@ const readUri = (scan: Scan): string | null => {
 };
 
 /** Reads `!`, `!name` or `!name!`. */
-const readHandle = (scan: Scan): string => {
+const readTagHandle = (scan: ScannerState): string => {
 	scan.position++;
-	const name = readWord(scan);
-	if (at(scan) === code.bang) {
+	const name = readIdentifier(scan);
+	if (peekChar(scan) === charCodes.bang) {
 		scan.position++;
 		return `!${name}!`;
 	}
@@ -52,11 +52,11 @@ const readHandle = (scan: Scan): string => {
 };
 
 /** Splits a tag into handle and suffix. The handle is empty for a verbatim `!<tag>` and for a lone `!`. */
-const readTag = (scan: Scan): {readonly handle: string; readonly suffix: string} | null => {
-	if (at(scan, 1) === code.less) {
+const readTag = (scan: ScannerState): {readonly handle: string; readonly suffix: string} | null => {
+	if (peekChar(scan, 1) === charCodes.less) {
 		scan.position += 2;
-		const suffix = readUri(scan);
-		if (suffix === null || suffix === '' || at(scan) !== code.more) {
+		const suffix = readTagUri(scan);
+		if (suffix === null || suffix === '' || peekChar(scan) !== charCodes.more) {
 			return null;
 		}
 
@@ -64,8 +64,8 @@ const readTag = (scan: Scan): {readonly handle: string; readonly suffix: string}
 		return {handle: '', suffix};
 	}
 
-	const handle = readHandle(scan);
-	const suffix = readUri(scan);
+	const handle = readTagHandle(scan);
+	const suffix = readTagUri(scan);
 	if (suffix === null) {
 		return null;
 	}
@@ -74,45 +74,45 @@ const readTag = (scan: Scan): {readonly handle: string; readonly suffix: string}
 		return suffix === '' ? null : {handle, suffix};
 	}
 
-	const whole = handle.slice(1) + suffix;
-	return whole === '' ? {handle: '', suffix: '!'} : {handle: '!', suffix: whole};
+	const localTag = handle.slice(1) + suffix;
+	return localTag === '' ? {handle: '', suffix: '!'} : {handle: '!', suffix: localTag};
 };
 
-export const scanTag = (scan: Scan): void => {
+export const scanTag = (scan: ScannerState): void => {
 	const start = scan.position;
 	const tag = readTag(scan);
-	if (tag === null || !isGap(at(scan))) {
-		fail(scan, 'invalid YAML 1.1 tag syntax', start);
+	if (tag === null || !isWhitespaceOrEnd(peekChar(scan))) {
+		failScan(scan, 'invalid YAML 1.1 tag syntax', start);
 		return;
 	}
 
-	push(scan, 'tag', start, {text: tag.handle, suffix: tag.suffix});
+	pushToken(scan, 'tag', start, {text: tag.handle, suffix: tag.suffix});
 };
 
-const skipBlanks = (scan: Scan): void => {
-	while (isBlank(at(scan))) {
+const skipBlanks = (scan: ScannerState): void => {
+	while (isBlank(peekChar(scan))) {
 		scan.position++;
 	}
 };
 
-const directiveLine = /YAML[\t ]+(?<version>\d{1,2}\.\d{1,2})|TAG[\t ]+(?<handle>!(?:[\w\-]*!)?)[\t ]+(?<prefix>[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]+)(?=[\s\u{85}]|$)/vy;
+const directivePattern = /YAML[\t ]+(?<version>\d{1,2}\.\d{1,2})|TAG[\t ]+(?<handle>!(?:[\w\-]*!)?)[\t ]+(?<prefix>[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]+)(?=[\s\u{85}]|$)/vy;
 
 /** Scans `%YAML 1.1` or `%TAG HANDLE PREFIX`. */
-export const scanDirective = (scan: Scan): void => {
+export const scanDirective = (scan: ScannerState): void => {
 	const start = scan.position;
-	directiveLine.lastIndex = start + 1;
-	const match = directiveLine.exec(scan.text);
-	scan.position = match === null ? start : directiveLine.lastIndex;
+	directivePattern.lastIndex = start + 1;
+	const match = directivePattern.exec(scan.text);
+	scan.position = match === null ? start : directivePattern.lastIndex;
 	skipBlanks(scan);
-	if (at(scan) === code.hash) {
+	if (peekChar(scan) === charCodes.hash) {
 		skipToBreak(scan);
 	}
 
-	if (match === null || !isBreakOrEnd(at(scan))) {
-		fail(scan, 'a line starts with % but is not a valid YAML directive', start);
+	if (match === null || !isBreakOrEnd(peekChar(scan))) {
+		failScan(scan, 'a line starts with % but is not a valid YAML directive', start);
 		return;
 	}
 
 	const {version, handle, prefix} = match.groups!;
-	push(scan, version === undefined ? 'tag-handle' : 'version', start, {text: version ?? handle ?? '', suffix: prefix ?? ''});
+	pushToken(scan, version === undefined ? 'tag-handle' : 'version', start, {text: version ?? handle ?? '', suffix: prefix ?? ''});
 };

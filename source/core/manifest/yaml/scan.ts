@@ -2,7 +2,7 @@
  * YAML scanner state: the token queue, indentation, and possible keys, which are confirmed only when their colon is
  * reached.
  */
-import {code, isBreak} from './characters.ts';
+import {charCodes, isLineBreak} from './characters.ts';
 
 export type TokenKind =
 	| 'stop' // End of input, or a syntax error
@@ -27,7 +27,7 @@ export type TokenKind =
 	| 'scalar';
 
 /** A position that starts a mapping key if a colon follows. */
-type MaybeKey = {
+type PossibleKey = {
 	open: boolean;
 	/** The token is at the indentation of its mapping, so it must be a key. */
 	readonly required: boolean;
@@ -47,12 +47,12 @@ export type Token = {
 	readonly text: string;
 	readonly suffix: string;
 	readonly plain: boolean;
-	readonly key: MaybeKey | null;
+	readonly key: PossibleKey | null;
 };
 
-type YamlFault = {readonly message: string; readonly offset: number};
+type YamlSyntaxError = {readonly message: string; readonly offset: number};
 
-export type Scan = {
+export type ScannerState = {
 	readonly text: string;
 	position: number;
 	/** The offset of the current line, used to compute columns. */
@@ -64,16 +64,16 @@ export type Scan = {
 	flow: number;
 	isKeyAllowed: boolean;
 	/** One possible key per open flow collection, plus one for the enclosing block. */
-	readonly keys: Array<MaybeKey | null>;
+	readonly keys: Array<PossibleKey | null>;
 	/** The possible key that starts at the next token. */
-	pending: MaybeKey | null;
+	pending: PossibleKey | null;
 	readonly tokens: Token[];
 	/** The index of the first unconsumed token. */
 	head: number;
-	fault: YamlFault | null;
+	fault: YamlSyntaxError | null;
 };
 
-export const createScan = (text: string): Scan => ({
+export const createScannerState = (text: string): ScannerState => ({
 	text,
 	position: 0,
 	lineStart: 0,
@@ -89,61 +89,61 @@ export const createScan = (text: string): Scan => ({
 });
 
 /** Returns NaN past the end of the input. */
-export const at = (scan: Scan, ahead = 0): number => scan.text.codePointAt(scan.position + ahead) ?? NaN;
+export const peekChar = (scan: ScannerState, ahead = 0): number => scan.text.codePointAt(scan.position + ahead) ?? NaN;
 
-export const column = (scan: Scan): number => scan.position - scan.lineStart;
+export const getColumn = (scan: ScannerState): number => scan.position - scan.lineStart;
 
-const token = (kind: TokenKind, start: number, end: number): Token => ({kind, start, end, text: '', suffix: '', plain: false, key: null});
+const createToken = (kind: TokenKind, start: number, end: number): Token => ({kind, start, end, text: '', suffix: '', plain: false, key: null});
 
 /**
  * Records the first error and makes every later token a `stop`. Always returns false, so that callers can return its
  * result.
  */
-export const fail = (scan: Scan, message: string, offset = scan.position): false => {
+export const failScan = (scan: ScannerState, message: string, offset = scan.position): false => {
 	scan.fault ??= {message, offset};
 	scan.tokens.length = 0;
 	scan.head = 0;
-	scan.tokens.push(token('stop', offset, offset));
+	scan.tokens.push(createToken('stop', offset, offset));
 	return false;
 };
 
 /** Appends a token that ends at the current position by default. */
-export const push = (scan: Scan, kind: TokenKind, start: number, rest: {readonly text?: string; readonly suffix?: string; readonly plain?: boolean; readonly end?: number} = {}): void => {
+export const pushToken = (scan: ScannerState, kind: TokenKind, start: number, rest: {readonly text?: string; readonly suffix?: string; readonly plain?: boolean; readonly end?: number} = {}): void => {
 	const key = scan.pending;
-	const made: Token = {kind, start, end: rest.end ?? scan.position, text: rest.text ?? '', suffix: rest.suffix ?? '', plain: rest.plain ?? false, key};
+	const newToken: Token = {kind, start, end: rest.end ?? scan.position, text: rest.text ?? '', suffix: rest.suffix ?? '', plain: rest.plain ?? false, key};
 	if (key !== null) {
-		key.token = made;
+		key.token = newToken;
 		scan.pending = null;
 	}
 
-	scan.tokens.push(made);
+	scan.tokens.push(newToken);
 };
 
 /** Appends a token for the next characters and moves past them. */
-export const pushIndicator = (scan: Scan, kind: TokenKind, length = 1): void => {
+export const pushIndicator = (scan: ScannerState, kind: TokenKind, length = 1): void => {
 	const start = scan.position;
 	scan.position += length;
-	push(scan, kind, start);
+	pushToken(scan, kind, start);
 };
 
 /** CRLF counts as one line break. */
-export const skipBreak = (scan: Scan): void => {
-	const isPair = at(scan) === code.carriageReturn && at(scan, 1) === code.lineFeed;
-	scan.position += isPair ? 2 : 1;
+export const skipBreak = (scan: ScannerState): void => {
+	const isCrlf = peekChar(scan) === charCodes.carriageReturn && peekChar(scan, 1) === charCodes.lineFeed;
+	scan.position += isCrlf ? 2 : 1;
 	scan.lineStart = scan.position;
 };
 
 /** Consumes a line break and normalizes it to a line feed. LS and PS are preserved. */
-export const readBreak = (scan: Scan): string => {
-	const char = at(scan);
+export const readBreak = (scan: ScannerState): string => {
+	const char = peekChar(scan);
 	skipBreak(scan);
-	return char === code.lineSeparator || char === code.paragraphSeparator ? String.fromCodePoint(char) : '\n';
+	return char === charCodes.lineSeparator || char === charCodes.paragraphSeparator ? String.fromCodePoint(char) : '\n';
 };
 
-export const skipToBreak = (scan: Scan): void => {
+export const skipToBreak = (scan: ScannerState): void => {
 	const {text} = scan;
 	let {position} = scan;
-	while (position < text.length && !isBreak(text.codePointAt(position)!)) {
+	while (position < text.length && !isLineBreak(text.codePointAt(position)!)) {
 		position++;
 	}
 
@@ -151,27 +151,27 @@ export const skipToBreak = (scan: Scan): void => {
 };
 
 /** YAML requires the colon of an implicit key within 1024 characters. */
-const longestKey = 1024;
+const maxImplicitKeyLength = 1024;
 
-const isFar = (scan: Scan, {offset}: MaybeKey): boolean => {
+const isKeyTooLong = (scan: ScannerState, {offset}: PossibleKey): boolean => {
 	const distance = scan.position - offset;
-	return distance > longestKey && (distance > 2 * longestKey || [...scan.text.slice(offset, scan.position)].length > longestKey);
+	return distance > maxImplicitKeyLength && (distance > 2 * maxImplicitKeyLength || [...scan.text.slice(offset, scan.position)].length > maxImplicitKeyLength);
 };
 
-const noColon = (scan: Scan, {offset}: MaybeKey): false => fail(scan, 'a key is not followed by a colon', offset);
+const failMissingColon = (scan: ScannerState, {offset}: PossibleKey): false => failScan(scan, 'a key is not followed by a colon', offset);
 
 /** Whether a colon could still confirm the key. Fails the scan if a required key is no longer possible. */
-export const isKeyAlive = (scan: Scan, key: MaybeKey): boolean => {
+export const isKeyStillPossible = (scan: ScannerState, key: PossibleKey): boolean => {
 	if (!key.open) {
 		return false;
 	}
 
-	if (key.lineStart === scan.lineStart && !isFar(scan, key)) {
+	if (key.lineStart === scan.lineStart && !isKeyTooLong(scan, key)) {
 		return true;
 	}
 
 	if (key.required) {
-		return noColon(scan, key);
+		return failMissingColon(scan, key);
 	}
 
 	key.open = false;
@@ -179,11 +179,11 @@ export const isKeyAlive = (scan: Scan, key: MaybeKey): boolean => {
 };
 
 /** Discards the possible key at the current flow level. Fails the scan and returns false if it was required. */
-export const dropKey = (scan: Scan): boolean => {
+export const discardPossibleKey = (scan: ScannerState): boolean => {
 	const key = scan.keys[scan.flow]!;
 	if (key?.open) {
 		if (key.required) {
-			return noColon(scan, key);
+			return failMissingColon(scan, key);
 		}
 
 		key.open = false;
@@ -193,18 +193,18 @@ export const dropKey = (scan: Scan): boolean => {
 };
 
 /** Records that the next token may start a key. */
-export const saveKey = (scan: Scan): boolean => {
+export const savePossibleKey = (scan: ScannerState): boolean => {
 	if (!scan.isKeyAllowed) {
 		return true;
 	}
 
-	if (!dropKey(scan)) {
+	if (!discardPossibleKey(scan)) {
 		return false;
 	}
 
-	const key: MaybeKey = {
+	const key: PossibleKey = {
 		open: true,
-		required: scan.flow === 0 && scan.indent === column(scan),
+		required: scan.flow === 0 && scan.indent === getColumn(scan),
 		offset: scan.position,
 		lineStart: scan.lineStart,
 		token: null,
@@ -215,32 +215,32 @@ export const saveKey = (scan: Scan): boolean => {
 };
 
 /** Opens a block if the column exceeds the current indentation, and inserts its start token into the queue. */
-export const indentTo = (scan: Scan, to: number, kind: 'sequence' | 'mapping', place: {readonly index: number; readonly offset: number}): void => {
-	if (!(scan.flow === 0 && scan.indent < to)) {
+export const indentTo = (scan: ScannerState, targetColumn: number, kind: 'sequence' | 'mapping', location: {readonly index: number; readonly offset: number}): void => {
+	if (!(scan.flow === 0 && scan.indent < targetColumn)) {
 		return;
 	}
 
 	scan.indents.push(scan.indent);
-	scan.indent = to;
-	scan.tokens.splice(place.index, 0, token(kind, place.offset, place.offset));
+	scan.indent = targetColumn;
+	scan.tokens.splice(location.index, 0, createToken(kind, location.offset, location.offset));
 };
 
 /** Closes all blocks indented beyond the column. */
-export const outdentTo = (scan: Scan, to: number): void => {
+export const outdentTo = (scan: ScannerState, targetColumn: number): void => {
 	if (scan.flow > 0) {
 		return;
 	}
 
-	while (scan.indent > to) {
-		scan.tokens.push(token('block-end', scan.position, scan.position));
+	while (scan.indent > targetColumn) {
+		scan.tokens.push(createToken('block-end', scan.position, scan.position));
 		scan.indent = scan.indents.pop() ?? -1;
 	}
 };
 
 /** Inserts a `key` token before the already queued first token of the key, and opens its mapping. */
-export const insertKey = (scan: Scan, key: MaybeKey): void => {
+export const insertKeyToken = (scan: ScannerState, key: PossibleKey): void => {
 	const index = key.token === null ? scan.tokens.length : scan.tokens.indexOf(key.token, scan.head);
-	scan.tokens.splice(index, 0, token('key', key.offset, key.offset));
+	scan.tokens.splice(index, 0, createToken('key', key.offset, key.offset));
 	indentTo(scan, key.offset - key.lineStart, 'mapping', {index, offset: key.offset});
 	key.open = false;
 };

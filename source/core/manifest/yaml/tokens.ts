@@ -1,25 +1,25 @@
 import {scanBlockScalar} from './block-scalar.ts';
-import {code, isBlank, isBreak, isGap} from './characters.ts';
-import {isDocumentMark, scanPlain} from './plain.ts';
+import {charCodes, isBlank, isLineBreak, isWhitespaceOrEnd} from './characters.ts';
+import {isDocumentMarker, scanPlainScalar} from './plain.ts';
 import {scanAnchor, scanDirective, scanTag} from './properties.ts';
-import {scanQuoted} from './quoted.ts';
-import {at, column, dropKey, fail, indentTo, insertKey, isKeyAlive, outdentTo, push, pushIndicator, saveKey, skipBreak, skipToBreak, type Scan, type Token} from './scan.ts';
+import {scanQuotedScalar} from './quoted.ts';
+import {peekChar, getColumn, discardPossibleKey, failScan, indentTo, insertKeyToken, isKeyStillPossible, outdentTo, pushToken, pushIndicator, savePossibleKey, skipBreak, skipToBreak, type ScannerState, type Token} from './scan.ts';
 
 /** Skips whitespace and comments. Tabs are not skipped where a block key may start. */
-const skipToToken = (scan: Scan): void => {
+const skipToToken = (scan: ScannerState): void => {
 	for (;;) {
-		let char = at(scan);
-		while (char === code.space || (char === code.tab && (scan.flow > 0 || !scan.isKeyAllowed))) {
+		let char = peekChar(scan);
+		while (char === charCodes.space || (char === charCodes.tab && (scan.flow > 0 || !scan.isKeyAllowed))) {
 			scan.position++;
-			char = at(scan);
+			char = peekChar(scan);
 		}
 
-		if (char === code.hash) {
+		if (char === charCodes.hash) {
 			skipToBreak(scan);
-			char = at(scan);
+			char = peekChar(scan);
 		}
 
-		if (!isBreak(char)) {
+		if (!isLineBreak(char)) {
 			return;
 		}
 
@@ -28,18 +28,18 @@ const skipToToken = (scan: Scan): void => {
 	}
 };
 
-const end = (scan: Scan): void => {
+const fetchStreamEnd = (scan: ScannerState): void => {
 	scan.lineStart = scan.position;
 	outdentTo(scan, -1);
-	if (dropKey(scan)) {
-		push(scan, 'stop', scan.position);
+	if (discardPossibleKey(scan)) {
+		pushToken(scan, 'stop', scan.position);
 	}
 };
 
 /** A directive or document marker closes all open blocks. */
-const closeAll = (scan: Scan): boolean => {
+const closeAllBlocks = (scan: ScannerState): boolean => {
 	outdentTo(scan, -1);
-	if (!dropKey(scan)) {
+	if (!discardPossibleKey(scan)) {
 		return false;
 	}
 
@@ -47,8 +47,8 @@ const closeAll = (scan: Scan): boolean => {
 	return true;
 };
 
-const openFlow = (scan: Scan, kind: 'flow-sequence' | 'flow-mapping'): void => {
-	if (!saveKey(scan)) {
+const openFlow = (scan: ScannerState, kind: 'flow-sequence' | 'flow-mapping'): void => {
+	if (!savePossibleKey(scan)) {
 		return;
 	}
 
@@ -58,8 +58,8 @@ const openFlow = (scan: Scan, kind: 'flow-sequence' | 'flow-mapping'): void => {
 	pushIndicator(scan, kind);
 };
 
-const closeFlow = (scan: Scan, kind: 'flow-sequence-end' | 'flow-mapping-end'): void => {
-	if (!dropKey(scan)) {
+const closeFlow = (scan: ScannerState, kind: 'flow-sequence-end' | 'flow-mapping-end'): void => {
+	if (!discardPossibleKey(scan)) {
 		return;
 	}
 
@@ -69,21 +69,21 @@ const closeFlow = (scan: Scan, kind: 'flow-sequence-end' | 'flow-mapping-end'): 
 };
 
 /** Opens a block collection, or fails the scan if none is allowed here. */
-const openBlock = (scan: Scan, kind: 'sequence' | 'mapping', complaint: string): boolean => {
+const openBlock = (scan: ScannerState, kind: 'sequence' | 'mapping', errorMessage: string): boolean => {
 	if (scan.flow > 0) {
 		return true;
 	}
 
 	if (!scan.isKeyAllowed) {
-		return fail(scan, complaint);
+		return failScan(scan, errorMessage);
 	}
 
-	indentTo(scan, column(scan), kind, {index: scan.tokens.length, offset: scan.position});
+	indentTo(scan, getColumn(scan), kind, {index: scan.tokens.length, offset: scan.position});
 	return true;
 };
 
-const entry = (scan: Scan): void => {
-	if (!(openBlock(scan, 'sequence', 'a list item is not allowed here') && dropKey(scan))) {
+const fetchBlockEntry = (scan: ScannerState): void => {
+	if (!(openBlock(scan, 'sequence', 'a list item is not allowed here') && discardPossibleKey(scan))) {
 		return;
 	}
 
@@ -91,8 +91,8 @@ const entry = (scan: Scan): void => {
 	pushIndicator(scan, 'entry');
 };
 
-const flowEntry = (scan: Scan): void => {
-	if (!dropKey(scan)) {
+const fetchFlowEntry = (scan: ScannerState): void => {
+	if (!discardPossibleKey(scan)) {
 		return;
 	}
 
@@ -100,8 +100,8 @@ const flowEntry = (scan: Scan): void => {
 	pushIndicator(scan, 'flow-entry');
 };
 
-const explicitKey = (scan: Scan): void => {
-	if (!(openBlock(scan, 'mapping', 'a mapping key is not allowed here') && dropKey(scan))) {
+const fetchExplicitKey = (scan: ScannerState): void => {
+	if (!(openBlock(scan, 'mapping', 'a mapping key is not allowed here') && discardPossibleKey(scan))) {
 		return;
 	}
 
@@ -109,10 +109,10 @@ const explicitKey = (scan: Scan): void => {
 	pushIndicator(scan, 'key');
 };
 
-const value = (scan: Scan): void => {
+const fetchValue = (scan: ScannerState): void => {
 	const key = scan.keys[scan.flow]!;
-	if (key !== null && isKeyAlive(scan, key)) {
-		insertKey(scan, key);
+	if (key !== null && isKeyStillPossible(scan, key)) {
+		insertKeyToken(scan, key);
 		scan.isKeyAllowed = false;
 	} else if (scan.fault !== null || !openBlock(scan, 'mapping', 'a mapping value is not allowed here; check for an extra colon')) {
 		return;
@@ -123,8 +123,8 @@ const value = (scan: Scan): void => {
 	pushIndicator(scan, 'value');
 };
 
-const asKey = (scan: Scan, run: () => void): void => {
-	if (!saveKey(scan)) {
+const scanAsPossibleKey = (scan: ScannerState, run: () => void): void => {
+	if (!savePossibleKey(scan)) {
 		return;
 	}
 
@@ -132,8 +132,8 @@ const asKey = (scan: Scan, run: () => void): void => {
 	run();
 };
 
-const blockScalar = (scan: Scan, isFolded: boolean): void => {
-	if (!dropKey(scan)) {
+const fetchBlockScalar = (scan: ScannerState, isFolded: boolean): void => {
+	if (!discardPossibleKey(scan)) {
 		return;
 	}
 
@@ -142,130 +142,130 @@ const blockScalar = (scan: Scan, isFolded: boolean): void => {
 };
 
 /** Characters that normally cannot start a plain scalar. */
-const indicators: ReadonlySet<number> = new Set([...'-?:,[]{}#&*!|>\'"%@`'].map(char => char.codePointAt(0)!));
+const indicatorCharacters: ReadonlySet<number> = new Set([...'-?:,[]{}#&*!|>\'"%@`'].map(char => char.codePointAt(0)!));
 
-const startsPlain = (scan: Scan, char: number): boolean => {
-	if (!isGap(char) && !indicators.has(char)) {
+const canStartPlainScalar = (scan: ScannerState, char: number): boolean => {
+	if (!isWhitespaceOrEnd(char) && !indicatorCharacters.has(char)) {
 		return true;
 	}
 
-	const next = at(scan, 1);
-	return (char === code.minus && !isBlank(next)) || (scan.flow === 0 && (char === code.question || char === code.colon) && !isGap(next));
+	const next = peekChar(scan, 1);
+	return (char === charCodes.minus && !isBlank(next)) || (scan.flow === 0 && (char === charCodes.question || char === charCodes.colon) && !isWhitespaceOrEnd(next));
 };
 
-const plain = (scan: Scan, char: number): void => {
-	if (startsPlain(scan, char)) {
-		asKey(scan, () => {
-			scanPlain(scan);
+const fetchPlainScalar = (scan: ScannerState, char: number): void => {
+	if (canStartPlainScalar(scan, char)) {
+		scanAsPossibleKey(scan, () => {
+			scanPlainScalar(scan);
 		});
 	} else {
-		fail(scan, char === code.tab ? 'a line is indented with a tab instead of spaces' : 'found a character that cannot start any YAML token');
+		failScan(scan, char === charCodes.tab ? 'a line is indented with a tab instead of spaces' : 'found a character that cannot start any YAML token');
 	}
 };
 
-const fetchMark = (scan: Scan): void => {
-	const isDirective = at(scan) === code.percent;
-	if (!closeAll(scan)) {
+const fetchDirectiveOrMarker = (scan: ScannerState): void => {
+	const isDirective = peekChar(scan) === charCodes.percent;
+	if (!closeAllBlocks(scan)) {
 		return;
 	}
 
 	if (isDirective) {
 		scanDirective(scan);
 	} else {
-		pushIndicator(scan, at(scan) === code.minus ? 'document-start' : 'document-end', 3);
+		pushIndicator(scan, peekChar(scan) === charCodes.minus ? 'document-start' : 'document-end', 3);
 	}
 };
 
 /** `-`, `?` and `:` are indicators when followed by whitespace. In flow context, `?` and `:` always are. */
-const ifIndicator = (run: (scan: Scan) => void) => (scan: Scan, char: number): void => {
-	if (isGap(at(scan, 1)) || (char !== code.minus && scan.flow > 0)) {
+const createIndicatorFetcher = (run: (scan: ScannerState) => void) => (scan: ScannerState, char: number): void => {
+	if (isWhitespaceOrEnd(peekChar(scan, 1)) || (char !== charCodes.minus && scan.flow > 0)) {
 		run(scan);
 	} else {
-		plain(scan, char);
+		fetchPlainScalar(scan, char);
 	}
 };
 
-const block = (scan: Scan, char: number): void => {
+const fetchBlockOrPlainScalar = (scan: ScannerState, char: number): void => {
 	if (scan.flow === 0) {
-		blockScalar(scan, char === code.more);
+		fetchBlockScalar(scan, char === charCodes.more);
 	} else {
-		plain(scan, char);
+		fetchPlainScalar(scan, char);
 	}
 };
 
-const anchor = (scan: Scan, char: number): void => {
-	asKey(scan, () => {
-		scanAnchor(scan, char === code.asterisk ? 'alias' : 'anchor');
+const fetchAnchorOrAlias = (scan: ScannerState, char: number): void => {
+	scanAsPossibleKey(scan, () => {
+		scanAnchor(scan, char === charCodes.asterisk ? 'alias' : 'anchor');
 	});
 };
 
-const quoted = (scan: Scan, char: number): void => {
-	asKey(scan, () => {
-		scanQuoted(scan, char);
+const fetchQuotedScalar = (scan: ScannerState, char: number): void => {
+	scanAsPossibleKey(scan, () => {
+		scanQuotedScalar(scan, char);
 	});
 };
 
-const starts: ReadonlyMap<number, (scan: Scan, char: number) => void> = new Map([
-	[code.openBracket, scan => {
+const fetchersByCharacter: ReadonlyMap<number, (scan: ScannerState, char: number) => void> = new Map([
+	[charCodes.openBracket, scan => {
 		openFlow(scan, 'flow-sequence');
 	}],
-	[code.openBrace, scan => {
+	[charCodes.openBrace, scan => {
 		openFlow(scan, 'flow-mapping');
 	}],
-	[code.closeBracket, scan => {
+	[charCodes.closeBracket, scan => {
 		closeFlow(scan, 'flow-sequence-end');
 	}],
-	[code.closeBrace, scan => {
+	[charCodes.closeBrace, scan => {
 		closeFlow(scan, 'flow-mapping-end');
 	}],
-	[code.bang, scan => {
-		asKey(scan, () => {
+	[charCodes.bang, scan => {
+		scanAsPossibleKey(scan, () => {
 			scanTag(scan);
 		});
 	}],
-	[code.comma, flowEntry],
-	[code.asterisk, anchor],
-	[code.ampersand, anchor],
-	[code.apostrophe, quoted],
-	[code.quote, quoted],
-	[code.bar, block],
-	[code.more, block],
-	[code.minus, ifIndicator(entry)],
-	[code.question, ifIndicator(explicitKey)],
-	[code.colon, ifIndicator(value)],
+	[charCodes.comma, fetchFlowEntry],
+	[charCodes.asterisk, fetchAnchorOrAlias],
+	[charCodes.ampersand, fetchAnchorOrAlias],
+	[charCodes.apostrophe, fetchQuotedScalar],
+	[charCodes.quote, fetchQuotedScalar],
+	[charCodes.bar, fetchBlockOrPlainScalar],
+	[charCodes.more, fetchBlockOrPlainScalar],
+	[charCodes.minus, createIndicatorFetcher(fetchBlockEntry)],
+	[charCodes.question, createIndicatorFetcher(fetchExplicitKey)],
+	[charCodes.colon, createIndicatorFetcher(fetchValue)],
 ]);
 
-const fetchNext = (scan: Scan): void => {
+const fetchNextToken = (scan: ScannerState): void => {
 	skipToToken(scan);
-	const char = at(scan);
+	const char = peekChar(scan);
 	if (Number.isNaN(char)) {
-		end(scan);
+		fetchStreamEnd(scan);
 		return;
 	}
 
-	outdentTo(scan, column(scan));
-	if (column(scan) === 0 && (char === code.percent || isDocumentMark(scan))) {
-		fetchMark(scan);
+	outdentTo(scan, getColumn(scan));
+	if (getColumn(scan) === 0 && (char === charCodes.percent || isDocumentMarker(scan))) {
+		fetchDirectiveOrMarker(scan);
 	} else {
-		(starts.get(char) ?? plain)(scan, char);
+		(fetchersByCharacter.get(char) ?? fetchPlainScalar)(scan, char);
 	}
 };
 
 /** Returns the next token without consuming it. May scan a line ahead to determine whether the token starts a key. */
-export const peek = (scan: Scan): Token => {
+export const peekToken = (scan: ScannerState): Token => {
 	for (;;) {
 		const token = scan.tokens[scan.head];
-		if (token !== undefined && (token.key === null || !isKeyAlive(scan, token.key))) {
+		if (token !== undefined && (token.key === null || !isKeyStillPossible(scan, token.key))) {
 			return scan.tokens[scan.head]!;
 		}
 
-		fetchNext(scan);
+		fetchNextToken(scan);
 	}
 };
 
 /** Consumes the next token. A `stop` token is never consumed. */
-export const take = (scan: Scan): Token => {
-	const token = peek(scan);
+export const takeToken = (scan: ScannerState): Token => {
+	const token = peekToken(scan);
 	if (token.kind !== 'stop') {
 		scan.head++;
 		if (scan.head === scan.tokens.length) {

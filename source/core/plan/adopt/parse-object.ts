@@ -1,10 +1,10 @@
-import {groupOf, type ObjectName} from '../../manifest/address.ts';
+import {getApiGroup, type ObjectName} from '../../manifest/address.ts';
 
 /** A kind from API discovery or, offline, from the list of kinds common in charts. */
-export type NamedKind = {readonly apiVersion: string; readonly kind: string; readonly plural?: string; readonly namespaced?: boolean};
+export type ResolvableKind = {readonly apiVersion: string; readonly kind: string; readonly plural?: string; readonly namespaced?: boolean};
 
 /** The kubectl short names of built-in kinds. They are not read from API discovery. */
-const shortNames: ReadonlyMap<string, string> = new Map([
+const kindsByShortName: ReadonlyMap<string, string> = new Map([
 	['cj', 'CronJob'],
 	['cm', 'ConfigMap'],
 	['crd', 'CustomResourceDefinition'],
@@ -28,16 +28,16 @@ const shortNames: ReadonlyMap<string, string> = new Map([
 	['svc', 'Service'],
 ]);
 
-const isCalled = ({kind, plural}: NamedKind, word: string): boolean => {
-	const lower = word.toLowerCase();
-	return kind.toLowerCase() === lower || plural === lower || shortNames.get(lower) === kind;
+const matchesKindName = ({kind, plural}: ResolvableKind, kindName: string): boolean => {
+	const lower = kindName.toLowerCase();
+	return kind.toLowerCase() === lower || plural === lower || kindsByShortName.get(lower) === kind;
 };
 
 /** Accepts both `apps` and `v1.apps`, as kubectl does. */
-const isIn = ({apiVersion}: NamedKind, group: string): boolean => groupOf(apiVersion) === group || apiVersion.split('/').toReversed().join('.') === group;
+const matchesApiGroup = ({apiVersion}: ResolvableKind, group: string): boolean => getApiGroup(apiVersion) === group || apiVersion.split('/').toReversed().join('.') === group;
 
 /** Checks for the form `TYPE/NAME` or `TYPE/NAMESPACE/NAME`. */
-export const isAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\/]+){1,2}$/v.test(text);
+export const isResourceAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\/]+){1,2}$/v.test(text);
 
 /**
  * Resolves `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME` or a kubectl form (`deployment/name`,
@@ -45,16 +45,16 @@ export const isAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\/]+){1,2
  * kind, or a cluster-scoped kind given with a namespace.
  * `namespace` is the default namespace. If no group is given, the core group takes precedence.
  */
-export const objectsNamed = (text: string, kinds: readonly NamedKind[], namespace: string): readonly ObjectName[] => {
+export const resolveResourceArgument = (text: string, kinds: readonly ResolvableKind[], namespace: string): readonly ObjectName[] => {
 	const [type = '', ...rest] = text.split('/');
-	const [word = '', ...parts] = type.split('.');
+	const [kindName = '', ...parts] = type.split('.');
 	const group = parts.join('.');
-	const called = kinds.filter(kind => isCalled(kind, word));
-	const fitting = parts.length === 0 ? called : called.filter(kind => isIn(kind, group));
-	const inCore = fitting.filter(({apiVersion}) => groupOf(apiVersion) === '');
-	const chosen = parts.length === 0 && inCore.length > 0 ? inCore : fitting;
+	const nameMatches = kinds.filter(kind => matchesKindName(kind, kindName));
+	const groupMatches = parts.length === 0 ? nameMatches : nameMatches.filter(kind => matchesApiGroup(kind, group));
+	const coreMatches = groupMatches.filter(({apiVersion}) => getApiGroup(apiVersion) === '');
+	const chosen = parts.length === 0 && coreMatches.length > 0 ? coreMatches : groupMatches;
 	const name = rest.at(-1) ?? '';
-	return new Map(chosen.toReversed().map(kind => [`${groupOf(kind.apiVersion)}/${kind.kind}`, kind])).values()
+	return new Map(chosen.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values()
 		.filter(({namespaced}) => namespaced !== false || rest.length === 1)
 		.map(({apiVersion, kind, namespaced}) => ({
 			apiVersion,

@@ -1,26 +1,26 @@
-import {blameOf} from '../../drift/fields/blame.ts';
+import {findFieldOwner} from '../../drift/fields/blame.ts';
 import {readManagedFields} from '../../drift/fields/managed-fields.ts';
-import {marksOf} from '../../drift/marks.ts';
-import {keysIn} from '../../object/json-patch.ts';
-import {liveObjectOf} from '../../object/live-object.ts';
-import type {Stop} from '../stops/stop.ts';
+import {readHelmOwnership} from '../../drift/marks.ts';
+import {splitJsonPointer} from '../../object/json-patch.ts';
+import {parseLiveObjectMetadata} from '../../object/live-object.ts';
+import type {Blocker} from '../stops/stop.ts';
 import type {ObjectPatch, PlannedField, PlannedObject} from '../types.ts';
-import type {AdoptObject} from './types.ts';
+import type {AdoptTarget} from './types.ts';
 
-const fieldsOf = ({live}: AdoptObject, patch: ObjectPatch): readonly PlannedField[] => {
+const listPatchedFields = ({live}: AdoptTarget, patch: ObjectPatch): readonly PlannedField[] => {
 	const entries = readManagedFields(live);
 	return patch.changes.map(({pointer, from, to}) => ({
-		path: keysIn(pointer),
+		path: splitJsonPointer(pointer),
 		live: from,
 		wanted: to,
 		outcome: 'restored',
 		reason: '',
-		owner: from === null ? null : blameOf(entries, keysIn(pointer)),
+		owner: from === null ? null : findFieldOwner(entries, splitJsonPointer(pointer)),
 		taken: false,
 	}));
 };
 
-const whose = ({owner, marked, listedBy, listedHere}: AdoptObject): string => {
+const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHere}: AdoptTarget): string => {
 	const listed = listedHere.length === 0 ? '' : `; ${listedHere.length === 1 ? 'revision' : 'revisions'} ${listedHere.join(' and ')} of this release ${listedHere.length === 1 ? 'lists' : 'list'} it`;
 	switch (owner.kind) {
 		case 'this-release': {
@@ -34,7 +34,7 @@ const whose = ({owner, marked, listedBy, listedHere}: AdoptObject): string => {
 				none: ', which has no release records',
 				unknown: ', whose release records were not read',
 			} as const;
-			return `it has the ownership metadata of release ${owner.namespace}/${owner.name}${marked === null ? '' : states[marked.state]}${listed}`;
+			return `it has the ownership metadata of release ${owner.namespace}/${owner.name}${annotatedRelease === null ? '' : states[annotatedRelease.state]}${listed}`;
 		}
 
 		case 'controller': {
@@ -58,19 +58,19 @@ const whose = ({owner, marked, listedBy, listedHere}: AdoptObject): string => {
 /**
  * `blocker` is a blocker on this resource that cannot be acknowledged. If it is set, the resource is shown as rejected.
  */
-export const plannedObject = (object: AdoptObject, address: string, patch: ObjectPatch | null, refusal: Stop | null): PlannedObject => {
+export const buildAdoptedResource = (object: AdoptTarget, address: string, patch: ObjectPatch | null, blocker: Blocker | null): PlannedObject => {
 	const {name, live} = object;
-	const {release, namespace} = marksOf(live);
+	const {release, namespace} = readHelmOwnership(live);
 	return {
 		address,
 		apiVersion: name?.apiVersion ?? '',
 		kind: name?.kind ?? '',
-		change: refusal !== null || live === null ? 'unknown' : (patch === null ? 'same' : 'patch'),
-		why: whose(object),
-		fields: patch === null || refusal !== null ? [] : fieldsOf(object, patch),
-		refusal: refusal === null ? null : {code: 'refused', message: refusal.message},
+		change: blocker !== null || live === null ? 'unknown' : (patch === null ? 'same' : 'patch'),
+		why: describeOwnership(object),
+		fields: patch === null || blocker !== null ? [] : listPatchedFields(object, patch),
+		refusal: blocker === null ? null : {code: 'refused', message: blocker.message},
 		owner: release === null ? null : `${namespace ?? ''}/${release}`,
-		uid: liveObjectOf(live)?.uid ?? null,
+		uid: parseLiveObjectMetadata(live)?.uid ?? null,
 		live,
 		wanted: null,
 	};

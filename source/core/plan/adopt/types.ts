@@ -1,19 +1,19 @@
 import type {Lock} from '../../ledger/types.ts';
 import type {ObjectName} from '../../manifest/address.ts';
-import type {ObjectOwner, Owner} from '../../ownership/types.ts';
+import type {ObjectOwner, ExternalOwner} from '../../ownership/types.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {Stop} from '../stops/stop.ts';
+import type {Blocker} from '../stops/stop.ts';
 import type {Plan} from '../types.ts';
-import type {WriteSetting} from '../writes/plan-of-writes.ts';
+import type {WritePlanContext} from '../writes/plan-of-writes.ts';
 
 /** `adopt` adds Helm ownership metadata and `let-go` removes it. `keep` also sets `helm.sh/resource-policy: keep`. */
-export type AdoptChoice = {readonly direction: 'adopt' | 'let-go'; readonly keep: boolean};
+export type AdoptOptions = {readonly direction: 'adopt' | 'let-go'; readonly keep: boolean};
 
 /** A release other than the adopting one. `lists` is true if its latest or deployed revision includes the resource. */
 export type OtherRelease = {readonly namespace: string; readonly name: string; readonly lists: boolean | null; readonly state: 'live' | 'uninstalled' | 'none' | 'unknown'};
 
 /** A requested resource and the result of looking it up. */
-export type AdoptObject = {
+export type AdoptTarget = {
 	/** The name as given on the command line or in a file. */
 	readonly text: string;
 	/** True if the resource came from a manifest. `keep` then applies only to PVCs, namespaces and CRDs. */
@@ -45,22 +45,22 @@ export type AdoptObject = {
 };
 
 /** The inputs to an adoption plan. */
-export type AdoptFacts = WriteSetting & AdoptChoice & {
-	readonly objects: readonly AdoptObject[];
-	readonly owners: readonly Owner[];
+export type AdoptFacts = WritePlanContext & AdoptOptions & {
+	readonly objects: readonly AdoptTarget[];
+	readonly owners: readonly ExternalOwner[];
 	readonly lock: Lock | null;
 	readonly clientDead: string | null;
 	/** Namespaces whose releases could not be read and might list one of the resources. */
-	readonly unlooked: readonly string[];
+	readonly uncheckedNamespaces: readonly string[];
 	/** Notes about manifest entries that adoption skips, one sentence each. */
 	readonly remarks: readonly string[];
 	/** Blockers for RBAC permissions that the user lacks. */
-	readonly denied: readonly Stop[];
+	readonly denied: readonly Blocker[];
 	/** Flags that point another helm-triage command at the same cluster. */
-	readonly ownFlags: readonly string[];
+	readonly connectionFlags: readonly string[];
 };
 
 /** A plan that adds or removes Helm ownership metadata. */
-export type AdoptPlan = Plan & {readonly action: AdoptChoice['direction']};
+export type AdoptPlan = Plan & {readonly action: AdoptOptions['direction']};
 
-export const isAdoption = (plan: Plan): plan is AdoptPlan => plan.action === 'adopt' || plan.action === 'let-go';
+export const isAdoptPlan = (plan: Plan): plan is AdoptPlan => plan.action === 'adopt' || plan.action === 'let-go';

@@ -1,23 +1,23 @@
-import {manifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {isMapping} from '../../record/json-kinds.ts';
 import type {Hook, JsonValue} from '../../record/types.ts';
-import {revisionOf, type RollbackFacts} from '../facts.ts';
-import {isReplaced, rollbackHooks} from '../hooks.ts';
+import {findStoredRevision, type RollbackFacts} from '../facts.ts';
+import {isDeletedBeforeCreation, listRollbackHooks} from '../hooks.ts';
 
 /** A hook resource without the `before-hook-creation` policy, which Helm does not delete before running the hook. */
-export type KeptHook = {readonly event: string; readonly hook: Hook; readonly object: ManifestObject};
+export type RetainedHook = {readonly event: string; readonly hook: Hook; readonly object: ManifestObject};
 
 /**
  * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
  */
-export const keptHooks = ({history, to, policy, hooks, served, cluster}: Pick<RollbackFacts, 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>): readonly KeptHook[] => {
+export const listRetainedRollbackHooks = ({history, to, policy, hooks, served, cluster}: Pick<RollbackFacts, 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>): readonly RetainedHook[] => {
 	if (policy.noHooks.value) {
 		return [];
 	}
 
-	const objects = manifestObjects(hooks, cluster.namespace, served.known ? served.value.kinds : null);
-	return rollbackHooks(revisionOf(history, to)?.record.decoded?.release ?? null)
-		.filter(({hook}) => !isReplaced(hook))
+	const objects = resolveManifestObjects(hooks, cluster.namespace, served.known ? served.value.kinds : null);
+	return listRollbackHooks(findStoredRevision(history, to)?.record.decoded?.release ?? null)
+		.filter(({hook}) => !isDeletedBeforeCreation(hook))
 		.flatMap(({event, hook}) => objects.filter(({kind, name}) => kind === hook.kind && name === hook.name).map(object => ({event, hook, object})));
 };
 
@@ -25,7 +25,7 @@ export const keptHooks = ({history, to, policy, hooks, served, cluster}: Pick<Ro
  * Helm applies a hook document with its namespace set but without ownership metadata (verified on Helm 3.22.0 and
  * 4.3.1).
  */
-export const wantedHook = ({document: {value}, namespace}: ManifestObject): JsonValue => {
+export const buildDesiredHook = ({document: {value}, namespace}: ManifestObject): JsonValue => {
 	const metadata = isMapping(value) ? value['metadata'] ?? null : null;
 	return isMapping(value) && isMapping(metadata) && namespace !== null ? {...value, metadata: {...metadata, namespace}} : value;
 };

@@ -1,6 +1,6 @@
-import {stepInto, valueAt} from '../../drift/fields/steps.ts';
-import {podSpecOf} from '../../drift/next/pod-spec.ts';
-import type {Known} from '../../problem/known.ts';
+import {lookupSegment, lookupField} from '../../drift/fields/steps.ts';
+import {getPodSpecPath} from '../../drift/next/pod-spec.ts';
+import type {MaybeKnown} from '../../problem/known.ts';
 import {isList} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {PlannedImage} from '../types.ts';
@@ -12,13 +12,13 @@ import type {PlannedImage} from '../types.ts';
 export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>; readonly whole: boolean};
 
 /** Includes init containers. */
-export const imagesOf = (object: JsonValue): readonly string[] => {
-	const spec = podSpecOf(object);
+export const listWorkloadImages = (object: JsonValue): readonly string[] => {
+	const spec = getPodSpecPath(object);
 	return spec === null
 		? []
 		: ['initContainers', 'containers'].flatMap(list => {
-			const found = valueAt(object, [...spec, list])?.value ?? null;
-			return isList(found) ? found.map(container => stepInto(container, 'image')?.value ?? null).filter(image => typeof image === 'string') : [];
+			const found = lookupField(object, [...spec, list])?.value ?? null;
+			return isList(found) ? found.map(container => lookupSegment(container, 'image')?.value ?? null).filter(image => typeof image === 'string') : [];
 		});
 };
 
@@ -26,19 +26,19 @@ export const imagesOf = (object: JsonValue): readonly string[] => {
  * Reports whether each image of the target revision is still used in the namespace. Registries are not queried, so this
  * is the only evidence that an image is available. Includes Jobs and CronJobs but not hooks.
  */
-export const plannedImages = (target: readonly JsonValue[], running: Known<RunningImages>): readonly PlannedImage[] => {
-	const seen = (image: string): PlannedImage['seen'] => {
+export const findImageUsage = (target: readonly JsonValue[], running: MaybeKnown<RunningImages>): readonly PlannedImage[] => {
+	const getUsage = (image: string): PlannedImage['seen'] => {
 		if (!running.known) {
 			return 'unknown';
 		}
 
-		const {pods, replicaSets, whole} = running.value;
+		const {pods, replicaSets, whole: isComplete} = running.value;
 		if (pods.has(image)) {
 			return 'running';
 		}
 
-		return replicaSets.has(image) ? 'kept' : (whole ? 'nowhere' : 'unknown');
+		return replicaSets.has(image) ? 'kept' : (isComplete ? 'nowhere' : 'unknown');
 	};
 
-	return [...new Set(target.flatMap(object => imagesOf(object)))].map(image => ({image, seen: seen(image)}));
+	return [...new Set(target.flatMap(object => listWorkloadImages(object)))].map(image => ({image, seen: getUsage(image)}));
 };

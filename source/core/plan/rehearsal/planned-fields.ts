@@ -1,56 +1,56 @@
 import {compareObjects} from '../../drift/compare.ts';
-import {blameOf} from '../../drift/fields/blame.ts';
+import {findFieldOwner} from '../../drift/fields/blame.ts';
 import {helmManager} from '../../drift/fields/ours.ts';
-import {valueAt} from '../../drift/fields/steps.ts';
-import type {ManagedEntry} from '../../drift/fields/types.ts';
-import {noSurroundings} from '../../drift/fold.ts';
-import {folds} from '../../drift/folds/folds.ts';
-import {asServed} from '../../drift/next/as-served.ts';
-import {createConflictReason} from '../../drift/next/conflict-reason.ts';
-import {conflictsOf, type Conflict} from '../../drift/next/conflicts.ts';
-import {refusalOf, servedPath} from '../../drift/next/next-writes.ts';
-import {immutableRefusal, sealedChange} from '../../drift/next/refused-immutable.ts';
-import {settler} from '../../drift/next/settle.ts';
-import type {Write, WriteContext, WriteMethod} from '../../drift/next/types.ts';
-import {isSame} from '../../drift/next/wanted.ts';
-import {isAround, printPath, type FieldPath} from '../../drift/path.ts';
-import type {RawChange} from '../../drift/types.ts';
-import {sameValue} from '../../record/same-value.ts';
+import {lookupField} from '../../drift/fields/steps.ts';
+import type {ManagedFieldsEntry} from '../../drift/fields/types.ts';
+import {emptyDriftClusterContext} from '../../drift/fold.ts';
+import {builtInNormalizers} from '../../drift/folds/folds.ts';
+import {encodeStringData} from '../../drift/next/as-served.ts';
+import {createConflictExplainer} from '../../drift/next/conflict-reason.ts';
+import {predictConflicts, type PredictedConflict} from '../../drift/next/conflicts.ts';
+import {predictValidationError, toLivePath} from '../../drift/next/next-writes.ts';
+import {validateImmutableFields, validateImmutableChange} from '../../drift/next/refused-immutable.ts';
+import {createApplySimulator} from '../../drift/next/settle.ts';
+import type {RevisionApply, ApplyContext, HelmApplyMethod} from '../../drift/next/types.ts';
+import {areLookupsEqual} from '../../drift/next/wanted.ts';
+import {isPathPrefix, formatFieldPath, type FieldPath} from '../../drift/path.ts';
+import type {FieldDifference} from '../../drift/types.ts';
+import {isJsonEqual} from '../../record/same-value.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {ObjectRefusal, PlannedField} from '../types.ts';
-import {refusalByServer} from './refusal.ts';
-import type {TriedConflict, TriedWrite} from './tried.ts';
+import type {ResourceRejection, PlannedField} from '../types.ts';
+import {inferRejectionFromDryRun} from './refusal.ts';
+import type {DryRunConflict, DryRunResult} from './tried.ts';
 
 /**
  * Only equivalent values are normalized here, because a rollback also resets fields that another manager legitimately
  * owns.
  */
-const meaningFolds = folds.filter(({kind}) => kind === 'meaning');
+const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');
 
 /** A live resource and the write that Helm will make to it. */
-type ComparedObject = {
-	readonly method: WriteMethod;
+type FieldPredictionInput = {
+	readonly method: HelmApplyMethod;
 	/** Includes the metadata that Helm adds. `revision` is the rollback target. */
-	readonly write: Write;
+	readonly write: RevisionApply;
 	readonly typed: boolean;
 	readonly live: JsonValue;
-	readonly managers: readonly ManagedEntry[];
-	readonly tried: TriedWrite | undefined;
+	readonly managers: readonly ManagedFieldsEntry[];
+	readonly dryRunResult: DryRunResult | undefined;
 };
 
 /** The predicted effect of a write on a live resource. */
-type ComparedFields = {readonly fields: readonly PlannedField[]; readonly refusal: ObjectRefusal | null};
+type FieldPredictions = {readonly fields: readonly PlannedField[]; readonly refusal: ResourceRejection | null};
 
 /** Returns fields that differ from the target or exist only on the live resource. */
-function candidates({write: {desired}, live, managers}: ComparedObject): readonly RawChange[] {
+function findDifferingFields({write: {desired}, live, managers}: FieldPredictionInput): readonly FieldDifference[] {
 	const {changes, extras} = compareObjects({
 		desired,
 		live,
 		managers,
-		folds: meaningFolds,
-		surroundings: noSurroundings,
+		normalizers: equivalenceNormalizers,
+		clusterContext: emptyDriftClusterContext,
 	});
-	return [...changes, ...extras.map(({path, live: value}): RawChange => ({
+	return [...changes, ...extras.map(({path, live: value}): FieldDifference => ({
 		path,
 		change: 'extra',
 		stored: null,
@@ -58,68 +58,68 @@ function candidates({write: {desired}, live, managers}: ComparedObject): readonl
 	}))];
 }
 
-const conflictWords = ({manager, subresource, path}: TriedConflict): string => `${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
+const formatFieldConflict = ({manager, subresource, path}: DryRunConflict): string => `${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
 
 /**
  * Ignores conflicts with Helm itself. Helm migrates its client-side field ownership before a rollback, which a dry run
  * cannot do.
  */
-const foreignConflicts = (tried: TriedWrite | undefined): readonly TriedConflict[] => tried?.kind === 'applied' ? tried.conflicts.filter(({manager}) => manager !== helmManager) : [];
+const getNonHelmConflicts = (dryRunResult: DryRunResult | undefined): readonly DryRunConflict[] => dryRunResult?.kind === 'applied' ? dryRunResult.conflicts.filter(({manager}) => manager !== helmManager) : [];
 
-const conflictMessage = (words: readonly string[]): string => `Server-side apply will fail with a conflict: ${words.slice(0, 4).join('; ')}${words.length > 4 ? `; and ${words.length - 4} more` : ''}. The resource will not be updated.`;
+const formatConflictMessage = (descriptions: readonly string[]): string => `Server-side apply will fail with a conflict: ${descriptions.slice(0, 4).join('; ')}${descriptions.length > 4 ? `; and ${descriptions.length - 4} more` : ''}. The resource will not be updated.`;
 
-type Found = {readonly conflicts: readonly Conflict[]; readonly refusal: ObjectRefusal | null};
+type RejectionPrediction = {readonly conflicts: readonly PredictedConflict[]; readonly refusal: ResourceRejection | null};
 
 /** A dry-run result takes precedence over conflicts inferred from managedFields. */
-const conflictFor = ({method, write, tried}: ComparedObject, conflicts: readonly Conflict[]): ObjectRefusal | null => {
+const findConflictRejection = ({method, write, dryRunResult}: FieldPredictionInput, conflicts: readonly PredictedConflict[]): ResourceRejection | null => {
 	if (method !== 'ssa' || write.forced) {
 		return null;
 	}
 
-	const words = tried?.kind === 'applied'
-		? foreignConflicts(tried).map(conflict => conflictWords(conflict))
-		: conflicts.map(({path, entry}) => conflictWords({...entry, path: printPath(path)}));
-	return words.length === 0 ? null : {code: 'conflict', message: conflictMessage(words)};
+	const descriptions = dryRunResult?.kind === 'applied'
+		? getNonHelmConflicts(dryRunResult).map(conflict => formatFieldConflict(conflict))
+		: conflicts.map(({path, entry}) => formatFieldConflict({...entry, path: formatFieldPath(path)}));
+	return descriptions.length === 0 ? null : {code: 'conflict', message: formatConflictMessage(descriptions)};
 };
 
-const refusalFor = (object: ComparedObject, context: WriteContext): Found => {
-	const {method, write, tried} = object;
-	const conflicts = method === 'ssa' ? conflictsOf(write, context) : [];
-	const found = conflictFor(object, conflicts) ?? refusalByServer(tried, method, true);
-	if (found !== null || tried?.kind === 'applied') {
+const predictRejection = (object: FieldPredictionInput, context: ApplyContext): RejectionPrediction => {
+	const {method, write, dryRunResult} = object;
+	const conflicts = method === 'ssa' ? predictConflicts(write, context) : [];
+	const found = findConflictRejection(object, conflicts) ?? inferRejectionFromDryRun(dryRunResult, method, true);
+	if (found !== null || dryRunResult?.kind === 'applied') {
 		return {conflicts, refusal: found};
 	}
 
-	const message = refusalOf(method, write, context);
-	const isCertain = immutableRefusal(asServed(write.desired), context.live) !== null;
+	const message = predictValidationError(method, write, context);
+	const isCertain = validateImmutableFields(encodeStringData(write.desired), context.live) !== null;
 	return {conflicts, refusal: message === null ? null : {code: isCertain ? 'refused' : 'may-be-refused', message}};
 };
 
-const isOnOneWay = (one: FieldPath, other: FieldPath): boolean => isAround(one, other) || isAround(other, one);
+const arePathsOverlapping = (path: FieldPath, other: FieldPath): boolean => isPathPrefix(path, other) || isPathPrefix(other, path);
 
 /** True if the dry run shows that the API server leaves the live value unchanged. */
-const isTakenForSame = (tried: TriedWrite | undefined, path: FieldPath, have: ReturnType<typeof valueAt>): boolean => {
-	if (tried?.kind !== 'applied' || have === null) {
+const isUnchangedByDryRun = (dryRunResult: DryRunResult | undefined, path: FieldPath, liveField: ReturnType<typeof lookupField>): boolean => {
+	if (dryRunResult?.kind !== 'applied' || liveField === null) {
 		return false;
 	}
 
-	const answered = valueAt(tried.value, path);
-	return answered !== null && sameValue(answered.value, have.value);
+	const dryRunField = lookupField(dryRunResult.value, path);
+	return dryRunField !== null && isJsonEqual(dryRunField.value, liveField.value);
 };
 
 /** The returned function predicts the outcome for one field, or returns null if there is nothing to report. */
-const createTeller = (object: ComparedObject, context: WriteContext, {conflicts, refusal}: Found) => {
-	const {method, write, live, managers, typed, tried} = object;
-	const settle = settler(method, write, context);
-	const wanted = asServed(write.desired);
-	const conflictReason = createConflictReason(conflicts, live);
-	const whyRefused = (path: FieldPath): string | null => refusal !== null && refusal.code === 'conflict' && conflicts.length > 0 ? conflictReason(path) : refusal?.message ?? null;
-	return (change: RawChange): PlannedField | null => {
-		const path = servedPath(change.path, write.desired);
-		const {after, reason} = settle(path);
-		const have = valueAt(live, path);
-		const owner = blameOf(managers, path, helmManager);
-		if (isSame(after, have)) {
+const createFieldPredictor = (object: FieldPredictionInput, context: ApplyContext, {conflicts, refusal: rejection}: RejectionPrediction) => {
+	const {method, write, live, managers, typed, dryRunResult} = object;
+	const predictValue = createApplySimulator(method, write, context);
+	const desiredResource = encodeStringData(write.desired);
+	const conflictReason = createConflictExplainer(conflicts, live);
+	const getRejectionReason = (path: FieldPath): string | null => rejection !== null && rejection.code === 'conflict' && conflicts.length > 0 ? conflictReason(path) : rejection?.message ?? null;
+	return (change: FieldDifference): PlannedField | null => {
+		const path = toLivePath(change.path, write.desired);
+		const {after, reason} = predictValue(path);
+		const liveField = lookupField(live, path);
+		const owner = findFieldOwner(managers, path, helmManager);
+		if (areLookupsEqual(after, liveField)) {
 			return change.change === 'extra'
 				? null
 				: {
@@ -133,19 +133,19 @@ const createTeller = (object: ComparedObject, context: WriteContext, {conflicts,
 				};
 		}
 
-		if (after !== null && isTakenForSame(tried, path, have)) {
+		if (after !== null && isUnchangedByDryRun(dryRunResult, path, liveField)) {
 			return null;
 		}
 
-		const why = whyRefused(path) ?? (typed && tried?.kind !== 'applied' ? sealedChange(wanted, live, path, after) : null);
+		const rejectionReason = getRejectionReason(path) ?? (typed && dryRunResult?.kind !== 'applied' ? validateImmutableChange(desiredResource, live, path, after) : null);
 		return {
 			path,
-			live: have?.value ?? null,
+			live: liveField?.value ?? null,
 			wanted: after?.value ?? null,
-			outcome: why === null ? 'restored' : 'fails',
-			reason: why ?? reason,
+			outcome: rejectionReason === null ? 'restored' : 'fails',
+			reason: rejectionReason ?? reason,
 			owner,
-			taken: write.forced && conflicts.some(conflict => isOnOneWay(conflict.path, path)),
+			taken: write.forced && conflicts.some(conflict => arePathsOverlapping(conflict.path, path)),
 		};
 	};
 };
@@ -156,29 +156,29 @@ const createTeller = (object: ComparedObject, context: WriteContext, {conflicts,
  * With client-side apply, Helm patches a custom resource with only the differences between the two manifests, so manual
  * edits survive (verified on Helm 3.22.0 and 4.3.1).
  */
-export function plannedFields(object: ComparedObject): ComparedFields {
+export function predictFieldChanges(object: FieldPredictionInput): FieldPredictions {
 	const {method, write, live, managers, typed} = object;
-	const context: WriteContext = {
+	const context: ApplyContext = {
 		typed,
 		entries: managers,
-		ours: helmManager,
+		releaseManager: helmManager,
 		live,
 		upgrade: write,
 		rollback: null,
 	};
-	const found = refusalFor(object, context);
-	const tell = createTeller(object, context, found);
+	const found = predictRejection(object, context);
+	const predictField = createFieldPredictor(object, context, found);
 	const fields: PlannedField[] = [];
-	for (const change of candidates(object)) {
-		const field = tell(change);
+	for (const change of findDifferingFields(object)) {
+		const field = predictField(change);
 		if (field !== null) {
 			fields.push(field);
 		}
 	}
 
-	const sealed = fields.find(({outcome}) => outcome === 'fails');
-	const whole = found.refusal ?? (sealed === undefined ? null : {code: 'refused' as const, message: sealed.reason});
+	const failedField = fields.find(({outcome}) => outcome === 'fails');
+	const resourceRejection = found.refusal ?? (failedField === undefined ? null : {code: 'refused' as const, message: failedField.reason});
 	const isWritten = fields.some(({outcome}) => outcome !== 'survives');
 	// With client-side apply, Helm 3 and 4 send no patch if nothing changes.
-	return whole === null || (method === 'csa' && !isWritten) ? {fields, refusal: null} : {fields: fields.map(field => field.outcome === 'restored' ? {...field, outcome: 'fails', reason: whole.message} : field), refusal: whole};
+	return resourceRejection === null || (method === 'csa' && !isWritten) ? {fields, refusal: null} : {fields: fields.map(field => field.outcome === 'restored' ? {...field, outcome: 'fails', reason: resourceRejection.message} : field), refusal: resourceRejection};
 }

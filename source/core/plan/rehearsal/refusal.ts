@@ -1,15 +1,15 @@
-import type {WriteMethod} from '../../drift/next/types.ts';
-import type {ObjectRefusal} from '../types.ts';
-import type {TriedWrite} from './tried.ts';
+import type {HelmApplyMethod} from '../../drift/next/types.ts';
+import type {ResourceRejection} from '../types.ts';
+import type {DryRunResult} from './tried.ts';
 
-type Refused = Extract<TriedWrite, {readonly kind: 'refused'}>;
+type RejectedDryRun = Extract<DryRunResult, {readonly kind: 'refused'}>;
 
 /** API server errors about immutable fields, which apply to every apply method. */
-const immutable = /field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
+const immutableErrorPattern = /field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
 
-const missing = ({message, verb}: Refused): ObjectRefusal => ({code: 'may-not-write', message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`});
+const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({code: 'may-not-write', message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`});
 
-const refused = ({message}: Refused): ObjectRefusal => ({code: 'refused', message: `The API server rejected the dry run: ${message}`});
+const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({code: 'refused', message: `The API server rejected the dry run: ${message}`});
 
 /**
  * Predicts from a rejected server-side dry run whether Helm's write will fail. Returns null if the result is
@@ -18,12 +18,12 @@ const refused = ({message}: Refused): ObjectRefusal => ({code: 'refused', messag
  * policy, quota, webhook and immutable-field errors carry over. Client-side creation does not need the patch
  * permission.
  */
-export const refusalByServer = (tried: TriedWrite | undefined, method: WriteMethod, exists: boolean): ObjectRefusal | null => {
-	if (tried?.kind !== 'refused') {
+export const inferRejectionFromDryRun = (dryRunResult: DryRunResult | undefined, method: HelmApplyMethod, exists: boolean): ResourceRejection | null => {
+	if (dryRunResult?.kind !== 'refused') {
 		return null;
 	}
 
-	const {code, message, verb} = tried;
+	const {code, message, verb} = dryRunResult;
 	switch (code) {
 		case 'dry-run-forbidden': {
 			return null;
@@ -31,20 +31,20 @@ export const refusalByServer = (tried: TriedWrite | undefined, method: WriteMeth
 
 		case 'forbidden': {
 			if (verb !== null) {
-				return method === 'ssa' || exists ? missing(tried) : null;
+				return method === 'ssa' || exists ? toPermissionRejection(dryRunResult) : null;
 			}
 
-			return refused(tried);
+			return toServerRejection(dryRunResult);
 		}
 
 		case 'invalid': {
-			return method === 'ssa' || (exists ? immutable.test(message) : message.includes(' is invalid: ')) ? refused(tried) : null;
+			return method === 'ssa' || (exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: ')) ? toServerRejection(dryRunResult) : null;
 		}
 
 		case 'not-found':
 		case 'other': {
 			// A kind that is not served has its own blocker.
-			return method === 'ssa' && !message.startsWith('no matches for kind') ? refused(tried) : null;
+			return method === 'ssa' && !message.startsWith('no matches for kind') ? toServerRejection(dryRunResult) : null;
 		}
 	}
 };

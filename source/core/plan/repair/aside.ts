@@ -1,53 +1,53 @@
-import {isElsewhere} from '../../ledger/elsewhere.ts';
+import {isMisplacedRecord} from '../../ledger/elsewhere.ts';
 import type {History, Revision} from '../../ledger/types.ts';
-import {joinAnd} from '../../ledger/words.ts';
+import {joinWithAnd} from '../../ledger/words.ts';
 import {parseRecordName} from '../../object/record-name.ts';
-import {inTheWay} from '../../runbook/blocked.ts';
-import {whyNotSetAside} from '../../runbook/set-aside.ts';
+import {findBlockingRecord} from '../../runbook/blocked.ts';
+import {findRecordRemovalBlocker} from '../../runbook/set-aside.ts';
 import type {Facts} from '../../runbook/types.ts';
-import type {Stop} from '../stops/stop.ts';
-import {removalPatch} from '../writes/record-patch.ts';
-import {writeStep} from '../writes/write-step.ts';
-import {isRead, recordsNamed} from './find-record.ts';
-import {offerOf} from './offer.ts';
-import type {Fix, RepairFacts, RepairOffer} from './types.ts';
-import {recordWords, stop, unplanned} from './words.ts';
+import type {Blocker} from '../stops/stop.ts';
+import {buildRecordDeletion} from '../writes/record-patch.ts';
+import {createWriteStep} from '../writes/write-step.ts';
+import {isDecodedRevision, findMatchingRecords} from './find-record.ts';
+import {createRepairSuggestion} from './offer.ts';
+import type {Fix, RepairFacts, RepairSuggestion} from './types.ts';
+import {formatRepairRecordLabel, createBlocker, createBlockedRepair} from './words.ts';
 
 /**
  * A record that is undecodable (`unreadable`), duplicates a revision number (`copy`) or was moved or copied from
  * another location (`elsewhere`).
  */
-type Useless = {readonly revision: Revision; readonly why: 'unreadable' | 'copy' | 'elsewhere'};
+type UnusableRecord = {readonly revision: Revision; readonly why: 'unreadable' | 'copy' | 'elsewhere'};
 
 /**
  * Helm puts the revision number in the record name. If two records share a number, the one whose name does not match is
  * the duplicate.
  */
-const isCopy = ({revisions}: History, one: Revision): boolean => revisions.some(other => other !== one && other.revision === one.revision && other.revision !== null && isRead(other)
+const isDuplicateRecord = ({revisions}: History, candidate: Revision): boolean => revisions.some(other => other !== candidate && other.revision === candidate.revision && other.revision !== null && isDecodedRevision(other)
 	&& parseRecordName(other.record.object.name)?.revision === other.revision
-	&& parseRecordName(one.record.object.name)?.revision !== one.revision);
+	&& parseRecordName(candidate.record.object.name)?.revision !== candidate.revision);
 
 /** The result is sorted newest first. */
-export const uselessIn = (history: History): readonly Useless[] => history.revisions.flatMap((revision): readonly Useless[] => {
+export const findUnusableRecords = (history: History): readonly UnusableRecord[] => history.revisions.flatMap((revision): readonly UnusableRecord[] => {
 	const {decoded} = revision.record;
 	if (decoded?.helm2 !== null) {
 		return [];
 	}
 
-	if (!isRead(revision)) {
+	if (!isDecodedRevision(revision)) {
 		return [{revision, why: 'unreadable'}];
 	}
 
-	return isCopy(history, revision) ? [{revision, why: 'copy'}] : (isElsewhere(revision) ? [{revision, why: 'elsewhere'}] : []);
+	return isDuplicateRecord(history, revision) ? [{revision, why: 'copy'}] : (isMisplacedRecord(revision) ? [{revision, why: 'elsewhere'}] : []);
 });
 
-const isAlone = ({revisions}: History, {revision}: Revision): boolean => revisions.filter(other => other.revision === revision).length === 1;
+const hasUniqueNumber = ({revisions}: History, {revision}: Revision): boolean => revisions.filter(other => other.revision === revision).length === 1;
 
-const sawOf = ({revision: {record, mismatches, fault, ...revision}, why}: Useless): string => {
+const describeUnusableRecord = ({revision: {record, mismatches, fault: decodeError, ...revision}, why: reason}: UnusableRecord): string => {
 	const {name} = record.object;
-	switch (why) {
+	switch (reason) {
 		case 'unreadable': {
-			return `Helm cannot read ${name}: ${fault?.message ?? record.decoded?.fault?.message ?? 'its payload is not a release.'}`;
+			return `Helm cannot read ${name}: ${decodeError?.message ?? record.decoded?.fault?.message ?? 'its payload is not a release.'}`;
 		}
 
 		case 'copy': {
@@ -55,24 +55,24 @@ const sawOf = ({revision: {record, mismatches, fault, ...revision}, why}: Useles
 		}
 
 		case 'elsewhere': {
-			return `${name} was moved or copied: ${joinAnd(mismatches.filter(({field}) => field !== 'status').map(({field, body, object}) => `${field} is ${body ?? 'unset'} in the payload but ${object ?? 'unset'} in the metadata`))}.`;
+			return `${name} was moved or copied: ${joinWithAnd(mismatches.filter(({field}) => field !== 'status').map(({field, body, object}) => `${field} is ${body ?? 'unset'} in the payload but ${object ?? 'unset'} in the metadata`))}.`;
 		}
 	}
 };
 
-const effects: Readonly<Record<Useless['why'], string>> = {
+const recordRemovalEffects: Readonly<Record<UnusableRecord['why'], string>> = {
 	unreadable: 'its revision number becomes free and Helm uses the remaining records; live resources do not change',
 	copy: 'only one record remains for the revision; live resources do not change',
 	elsewhere: 'Helm no longer finds the misplaced release here; live resources do not change',
 };
 
-const most = 10;
+const maxListedUntrackedResources = 10;
 
 /**
  * Reports live resources that this release owns but no readable manifest lists. They include any that only the corrupt
  * revision created.
  */
-const leftLive = ({drift}: Facts): readonly string[] => {
+const describeUntrackedResources = ({drift}: Facts): readonly string[] => {
 	if (!drift.known) {
 		return ['Live resources were not read. Any that only this revision created will remain, untracked by Helm.'];
 	}
@@ -82,75 +82,75 @@ const leftLive = ({drift}: Facts): readonly string[] => {
 		return ['All live resources owned by this release are in the manifest that Helm will use.'];
 	}
 
-	const more = unlisted.length > most ? ` and ${unlisted.length - most} more` : '';
-	return [`Owned by this release but not in the manifest that Helm will use: ${joinAnd(unlisted.slice(0, most))}${more}. They remain untracked until a chart includes them again.`];
+	const more = unlisted.length > maxListedUntrackedResources ? ` and ${unlisted.length - maxListedUntrackedResources} more` : '';
+	return [`Owned by this release but not in the manifest that Helm will use: ${joinWithAnd(unlisted.slice(0, maxListedUntrackedResources))}${more}. They remain untracked until a chart includes them again.`];
 };
 
 /** Without `--record`, picks the record that blocks the next revision, or the only candidate. */
-const meant = (facts: Facts, found: readonly Useless[]): Useless | null => {
-	const blocking = inTheWay(facts.history);
+const pickDefaultRecord = (facts: Facts, found: readonly UnusableRecord[]): UnusableRecord | null => {
+	const blocking = findBlockingRecord(facts.history);
 	return found.find(({revision}) => revision === blocking) ?? (found.length === 1 ? found[0]! : null);
 };
 
-const chosen = ({facts, choice}: RepairFacts): Useless | Stop => {
-	const found = uselessIn(facts.history);
+const selectRecordToRemove = ({facts, choice}: RepairFacts): UnusableRecord | Blocker => {
+	const found = findUnusableRecords(facts.history);
 	if (choice.record === null) {
-		return meant(facts, found) ?? (found.length === 0
-			? stop('nothing-to-repair', 'All release records are readable, and none is duplicated or misplaced.')
-			: stop('name-one', `Several release records could be deleted: ${joinAnd(found.map(({revision}) => revision.record.object.name))}. Choose one with --record.`));
+		return pickDefaultRecord(facts, found) ?? (found.length === 0
+			? createBlocker('nothing-to-repair', 'All release records are readable, and none is duplicated or misplaced.')
+			: createBlocker('name-one', `Several release records could be deleted: ${joinWithAnd(found.map(({revision}) => revision.record.object.name))}. Choose one with --record.`));
 	}
 
-	const named = recordsNamed(facts.history, choice.record);
-	const useless = found.filter(({revision}) => named.includes(revision));
+	const named = findMatchingRecords(facts.history, choice.record);
+	const unusable = found.filter(({revision}) => named.includes(revision));
 	const [first] = named;
-	if (useless.length === 1) {
-		return useless[0]!;
+	if (unusable.length === 1) {
+		return unusable[0]!;
 	}
 
-	if (useless.length > 1) {
-		return stop('name-one', `Several release records match ${choice.record}: ${joinAnd(useless.map(({revision}) => revision.record.object.name))}. Pass the full name to --record.`);
+	if (unusable.length > 1) {
+		return createBlocker('name-one', `Several release records match ${choice.record}: ${joinWithAnd(unusable.map(({revision}) => revision.record.object.name))}. Pass the full name to --record.`);
 	}
 
 	return first === undefined
-		? stop('name-one', `Release record ${choice.record} was not found.`)
-		: stop('not-repairable', whyNotSetAside(facts, first) ?? `${first.record.object.name} is a valid release record. To delete a pending revision that locks the release, use helm-triage unlock --to aside.`, first.record.object.name);
+		? createBlocker('name-one', `Release record ${choice.record} was not found.`)
+		: createBlocker('not-repairable', findRecordRemovalBlocker(facts, first) ?? `${first.record.object.name} is a valid release record. To delete a pending revision that locks the release, use helm-triage unlock --to aside.`, first.record.object.name);
 };
 
 /** A misplaced record may be the last copy if the original is missing from its namespace. */
-const onlyCopy = ({revision, why}: Useless, {originals}: Pick<RepairFacts, 'originals'>): readonly Stop[] => {
-	const home = revision.record.decoded?.release?.namespace ?? null;
-	return why !== 'elsewhere' || (home !== null && home !== revision.record.object.namespace && originals?.includes(home) === true)
+const checkOriginalExists = ({revision, why: reason}: UnusableRecord, {originals}: Pick<RepairFacts, 'originals'>): readonly Blocker[] => {
+	const originalNamespace = revision.record.decoded?.release?.namespace ?? null;
+	return reason !== 'elsewhere' || (originalNamespace !== null && originalNamespace !== revision.record.object.namespace && originals?.includes(originalNamespace) === true)
 		? []
-		: [stop('only-copy', `The original of this release record may no longer exist${home === null ? '' : `: no record with this name was found in namespace ${home}`}. The backup would be the only copy.`, revision.record.object.name)];
+		: [createBlocker('only-copy', `The original of this release record may no longer exist${originalNamespace === null ? '' : `: no record with this name was found in namespace ${originalNamespace}`}. The backup would be the only copy.`, revision.record.object.name)];
 };
 
-const offerFor = (facts: Facts, useless: Useless): RepairOffer => offerOf(facts, {
+const suggestRecordRemoval = (facts: Facts, unusable: UnusableRecord): RepairSuggestion => createRepairSuggestion(facts, {
 	fix: 'aside',
-	title: `Back up and delete ${recordWords(useless.revision, isAlone(facts.history, useless.revision))}`,
+	title: `Back up and delete ${formatRepairRecordLabel(unusable.revision, hasUniqueNumber(facts.history, unusable.revision))}`,
 	risk: 'medium',
-	evidence: [sawOf(useless), ...useless.why === 'unreadable' ? leftLive(facts) : []],
-	effect: `The release record is backed up and deleted: ${effects[useless.why]}.`,
+	evidence: [describeUnusableRecord(unusable), ...unusable.why === 'unreadable' ? describeUntrackedResources(facts) : []],
+	effect: `The release record is backed up and deleted: ${recordRemovalEffects[unusable.why]}.`,
 	needs: null,
-	more: [`--record=${useless.revision.record.object.name}`],
+	more: [`--record=${unusable.revision.record.object.name}`],
 });
 
 /** Backs up and deletes a release record that Helm cannot use. */
-export const aside: Fix = {
+export const removeRecordFix: Fix = {
 	code: 'aside',
-	offers: facts => uselessIn(facts.history).map(useless => offerFor(facts, useless)),
+	offers: facts => findUnusableRecords(facts.history).map(unusable => suggestRecordRemoval(facts, unusable)),
 	plan(repair) {
-		const useless = chosen(repair);
-		if ('code' in useless) {
-			return unplanned(useless);
+		const unusable = selectRecordToRemove(repair);
+		if ('code' in unusable) {
+			return createBlockedRepair(unusable);
 		}
 
-		const {revision, why} = useless;
+		const {revision, why: reason} = unusable;
 		const {facts} = repair;
 		return {
 			from: revision.revision,
-			writes: [writeStep(removalPatch(revision), {title: `delete ${revision.record.object.name}`, effect: effects[why]})],
-			stops: onlyCopy(useless, repair),
-			notes: [sawOf(useless), ...why === 'unreadable' ? leftLive(facts) : []],
+			writes: [createWriteStep(buildRecordDeletion(revision), {title: `delete ${revision.record.object.name}`, effect: recordRemovalEffects[reason]})],
+			blockers: checkOriginalExists(unusable, repair),
+			notes: [describeUnusableRecord(unusable), ...reason === 'unreadable' ? describeUntrackedResources(facts) : []],
 			check: `check that ${revision.record.object.name} is deleted`,
 		};
 	},

@@ -1,85 +1,85 @@
-import {saysDeployed} from '../../ledger/believed.ts';
-import {isElsewhere} from '../../ledger/elsewhere.ts';
+import {isMarkedDeployed} from '../../ledger/believed.ts';
+import {isMisplacedRecord} from '../../ledger/elsewhere.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {listNumbers} from '../../ledger/words.ts';
-import {scoreOf} from '../../runbook/live-whole.ts';
+import {formatNumberRanges} from '../../ledger/words.ts';
+import {getMatchScore} from '../../runbook/live-whole.ts';
 import type {Facts} from '../../runbook/types.ts';
-import type {Stop} from '../stops/stop.ts';
-import {replacedBy} from '../unlock/patches.ts';
-import {statusPatch} from '../writes/record-patch.ts';
-import {writeStep} from '../writes/write-step.ts';
-import {isRead, recordsNamed} from './find-record.ts';
-import {offerOf} from './offer.ts';
-import type {Fix, RepairChoice, RepairOffer} from './types.ts';
-import {recordWords, stop, unplanned} from './words.ts';
+import type {Blocker} from '../stops/stop.ts';
+import {findRevisionsToSupersede} from '../unlock/patches.ts';
+import {buildStatusPatch} from '../writes/record-patch.ts';
+import {createWriteStep} from '../writes/write-step.ts';
+import {isDecodedRevision, findMatchingRecords} from './find-record.ts';
+import {createRepairSuggestion} from './offer.ts';
+import type {Fix, RepairOptions, RepairSuggestion} from './types.ts';
+import {formatRepairRecordLabel, createBlocker, createBlockedRepair} from './words.ts';
 
 /**
  * Returns records whose payload or label is `deployed`. Helm queries by label and supersedes only the highest revision.
  */
-export const deployedOf = ({history}: Facts): readonly Revision[] => history.revisions.filter(revision => isRead(revision) && !isElsewhere(revision) && saysDeployed(revision));
+export const listDeployedRecords = ({history}: Facts): readonly Revision[] => history.revisions.filter(revision => isDecodedRevision(revision) && !isMisplacedRecord(revision) && isMarkedDeployed(revision));
 
-const textOf = ({record}: Revision): string | null => record.decoded?.release?.description ?? null;
+const getStoredDescription = ({record}: Revision): string | null => record.decoded?.release?.description ?? null;
 
 /** Returns the revision given with `--record`, otherwise the latest one that completed, or null. */
-const stays = (facts: Facts, {record}: Pick<RepairChoice, 'record'>): Revision | null => {
-	const found = deployedOf(facts);
+const selectRevisionToKeep = (facts: Facts, {record}: Pick<RepairOptions, 'record'>): Revision | null => {
+	const deployedRecords = listDeployedRecords(facts);
 	return record === null
-		? found.filter(({completed, revision}) => completed === true && revision !== null).toSorted((a, b) => b.revision! - a.revision!)[0] ?? null
-		: recordsNamed(facts.history, record).find(named => found.includes(named)) ?? null;
+		? deployedRecords.filter(({completed, revision}) => completed === true && revision !== null).toSorted((a, b) => b.revision! - a.revision!)[0] ?? null
+		: findMatchingRecords(facts.history, record).find(named => deployedRecords.includes(named)) ?? null;
 };
 
 /** Blocks the repair if the live resources fully match a different deployed revision. */
-const liveIsAnother = (facts: Facts, kept: Revision): readonly Stop[] => {
-	const whole = deployedOf(facts).filter(({revision}) => scoreOf(facts, revision)?.whole === 'yes');
-	return whole.length === 0 || whole.includes(kept)
+const checkLiveRevision = (facts: Facts, kept: Revision): readonly Blocker[] => {
+	const fullMatches = listDeployedRecords(facts).filter(({revision}) => getMatchScore(facts, revision)?.whole === 'yes');
+	return fullMatches.length === 0 || fullMatches.includes(kept)
 		? []
-		: [stop('live-is-another', `The live resources are ready and match revision ${listNumbers(whole.flatMap(({revision}) => revision === null ? [] : [revision]))}, not revision ${kept.revision}. Select the running revision with --record, or acknowledge this blocker.`, kept.record.object.name)];
+		: [createBlocker('live-is-another', `The live resources are ready and match revision ${formatNumberRanges(fullMatches.flatMap(({revision}) => revision === null ? [] : [revision]))}, not revision ${kept.revision}. Select the running revision with --record, or acknowledge this blocker.`, kept.record.object.name)];
 };
 
-const liveWords = (facts: Facts, {revision}: Revision): string => {
-	const score = scoreOf(facts, revision);
+const describeLiveMatch = (facts: Facts, {revision}: Revision): string => {
+	const score = getMatchScore(facts, revision);
 	return score === null ? 'not compared with the live resources' : `${score.equal} of ${score.objects} live resources match it`;
 };
 
 /** Marks all but one of the deployed revisions superseded. */
-export const deployed: Fix = {
+export const multipleDeployedFix: Fix = {
 	code: 'deployed',
 	offers: deployedOffers,
 	plan({facts, choice}) {
-		const found = deployedOf(facts);
-		if (found.length < 2) {
-			return unplanned(stop('nothing-to-repair', found.length === 0 ? 'No revision is deployed.' : `Only ${recordWords(found[0]!)} is deployed.`));
+		const deployedRecords = listDeployedRecords(facts);
+		if (deployedRecords.length < 2) {
+			return createBlockedRepair(createBlocker('nothing-to-repair', deployedRecords.length === 0 ? 'No revision is deployed.' : `Only ${formatRepairRecordLabel(deployedRecords[0]!)} is deployed.`));
 		}
 
-		const kept = stays(facts, choice);
+		const kept = selectRevisionToKeep(facts, choice);
 		if (kept === null) {
-			return unplanned(stop('name-one', choice.record === null ? 'None of the deployed revisions completed. Choose the one to keep with --record.' : `--record ${choice.record} does not match a deployed revision.`));
+			return createBlockedRepair(createBlocker('name-one', choice.record === null ? 'None of the deployed revisions completed. Choose the one to keep with --record.' : `--record ${choice.record} does not match a deployed revision.`));
 		}
 
-		const own = statusPatch(kept, 'deployed', textOf(kept));
+		const deployedPatch = buildStatusPatch(kept, 'deployed', getStoredDescription(kept));
 		return {
 			from: kept.revision,
 			writes: [
-				...own.changes.length === 0 ? [] : [writeStep(own, {title: `mark ${recordWords(kept)} deployed (payload and label)`, effect: `Helm treats ${recordWords(kept)} as the current revision; live resources do not change`})],
-				...replacedBy(facts.history, kept).map(old => writeStep(statusPatch(old, 'superseded', textOf(old)), {title: `mark ${recordWords(old)} superseded (payload and label)`, effect: `${recordWords(kept)} becomes the only deployed revision; live resources do not change`})),
+				...deployedPatch.changes.length === 0 ? [] : [createWriteStep(deployedPatch, {title: `mark ${formatRepairRecordLabel(kept)} deployed (payload and label)`, effect: `Helm treats ${formatRepairRecordLabel(kept)} as the current revision; live resources do not change`})],
+				...findRevisionsToSupersede(facts.history, kept).map(old => createWriteStep(buildStatusPatch(old, 'superseded', getStoredDescription(old)), {title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`, effect: `${formatRepairRecordLabel(kept)} becomes the only deployed revision; live resources do not change`})),
 			],
-			stops: liveIsAnother(facts, kept),
-			notes: found.map(revision => `${recordWords(revision)}: ${liveWords(facts, revision)}.`),
-			check: `check that only ${recordWords(kept)} is deployed`,
+			blockers: checkLiveRevision(facts, kept),
+			notes: deployedRecords.map(revision => `${formatRepairRecordLabel(revision)}: ${describeLiveMatch(facts, revision)}.`),
+			check: `check that only ${formatRepairRecordLabel(kept)} is deployed`,
 		};
 	},
 };
 
-export const deployedOffers = (facts: Facts): readonly RepairOffer[] => {
-		const found = deployedOf(facts);
-		const kept = stays(facts, {record: null});
-		return found.length < 2
+export const deployedOffers = (facts: Facts): readonly RepairSuggestion[] => {
+		const deployedRecords = listDeployedRecords(facts);
+		const kept = selectRevisionToKeep(facts, {record: null});
+		return deployedRecords.length < 2
 			? []
-			: [offerOf(facts, {
+			: [createRepairSuggestion(facts, {
 				fix: 'deployed',
 				title: kept === null ? 'Keep only one revision deployed' : `Keep revision ${kept.revision} deployed and mark the others superseded`,
 				risk: 'medium',
-				evidence: found.map(revision => `${recordWords(revision)} is marked deployed; ${liveWords(facts, revision)}`),
+				evidence: deployedRecords.map(revision => `${formatRepairRecordLabel(revision)} is marked deployed; ${describeLiveMatch(facts, revision)}`),
 				effect: 'Only one revision stays deployed. Live resources do not change.',
 				needs: kept === null ? 'the revision to keep deployed (--record), because none of them completed' : null,
 			})];

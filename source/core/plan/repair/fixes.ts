@@ -1,27 +1,27 @@
 import type {FixCode} from '../../command/fix-codes.ts';
 import type {Facts} from '../../runbook/types.ts';
-import {apis} from './apis/apis.ts';
-import {aside} from './aside.ts';
-import {deployed} from './deployed.ts';
+import {removedApisFix} from './apis/apis.ts';
+import {removeRecordFix} from './aside.ts';
+import {multipleDeployedFix} from './deployed.ts';
 import {finalizer} from './finalizer/finalizer.ts';
-import {hookJobs} from './hook-jobs/hook-jobs.ts';
-import {keep} from './keep.ts';
+import {hookJobsFix} from './hook-jobs/hook-jobs.ts';
+import {keepPolicyFix} from './keep.ts';
 import {labels} from './labels.ts';
-import {prune} from './prune.ts';
-import type {Fix, RepairOffer} from './types.ts';
+import {pruneHistoryFix} from './prune.ts';
+import type {Fix, RepairSuggestion} from './types.ts';
 
-const all: Readonly<Record<FixCode, Fix>> = {
+const fixesByCode: Readonly<Record<FixCode, Fix>> = {
 	labels,
-	deployed,
-	apis,
-	keep,
-	aside,
-	'hook-jobs': hookJobs,
+	deployed: multipleDeployedFix,
+	apis: removedApisFix,
+	keep: keepPolicyFix,
+	aside: removeRecordFix,
+	'hook-jobs': hookJobsFix,
 	finalizer,
-	prune,
+	prune: pruneHistoryFix,
 };
 
-export const fixBy = (code: FixCode): Fix => all[code];
+export const getFix = (code: FixCode): Fix => fixesByCode[code];
 
 /** Lists the applicable repairs, most important first. */
-export const repairOffers = (facts: Facts): readonly RepairOffer[] => Object.values(all).flatMap(({offers}) => offers(facts));
+export const suggestRepairs = (facts: Facts): readonly RepairSuggestion[] => Object.values(fixesByCode).flatMap(({offers}) => offers(facts));

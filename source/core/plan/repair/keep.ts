@@ -1,107 +1,107 @@
-import {lastRevision} from '../../ledger/believed.ts';
-import {isElsewhere} from '../../ledger/elsewhere.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
+import {isMisplacedRecord} from '../../ledger/elsewhere.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {joinAnd} from '../../ledger/words.ts';
-import {addressOf, groupOf} from '../../manifest/address.ts';
+import {joinWithAnd} from '../../ledger/words.ts';
+import {formatResourceAddress, getApiGroup} from '../../manifest/address.ts';
 import {editManifest} from '../../manifest/edit/edit-manifest.ts';
-import {headOf} from '../../manifest/head.ts';
-import {isList} from '../../manifest/list-items.ts';
-import {manifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import {readResourceHeader} from '../../manifest/head.ts';
+import {isResourceList} from '../../manifest/list-items.ts';
+import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
-import {isKeptStored, keepPolicy} from '../../object/resource-policy.ts';
+import {isKeptOnUninstall, keepPolicyAnnotation} from '../../object/resource-policy.ts';
 import {isMapping, type Mapping} from '../../record/json-kinds.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {takenOf} from '../../runbook/taken.ts';
+import {getForeignOwnedResources} from '../../runbook/taken.ts';
 import type {Facts} from '../../runbook/types.ts';
-import type {Stop} from '../stops/stop.ts';
-import {recordPatch} from '../writes/record-patch.ts';
-import {writeStep} from '../writes/write-step.ts';
-import {isRead} from './find-record.ts';
-import {offerOf} from './offer.ts';
+import type {Blocker} from '../stops/stop.ts';
+import {buildRecordPatch} from '../writes/record-patch.ts';
+import {createWriteStep} from '../writes/write-step.ts';
+import {isDecodedRevision} from './find-record.ts';
+import {createRepairSuggestion} from './offer.ts';
 import type {Fix, RepairFacts} from './types.ts';
-import {recordWords, stop, unplanned} from './words.ts';
+import {formatRepairRecordLabel, createBlocker, createBlockedRepair} from './words.ts';
 
-const objectsOf = (facts: Facts, {record}: Revision): readonly ManifestObject[] => manifestObjects(splitManifest(record.decoded?.release?.manifest ?? ''), facts.release.namespace ?? record.object.namespace ?? '', null);
+const listRevisionResources = (facts: Facts, {record}: Revision): readonly ManifestObject[] => resolveManifestObjects(splitManifest(record.decoded?.release?.manifest ?? ''), facts.release.namespace ?? record.object.namespace ?? '', null);
 
 /** Accepts the full address or a shorter form such as `KIND/NAME`. */
-const isNamed = ({address, apiVersion, kind, namespace, name}: ManifestObject, text: string): boolean => [
+const matchesResourceName = ({address, apiVersion, kind, namespace, name}: ManifestObject, text: string): boolean => [
 	address,
 	`${kind}/${name}`,
-	`${kind}.${groupOf(apiVersion)}/${name}`,
+	`${kind}.${getApiGroup(apiVersion)}/${name}`,
 	...namespace === null ? [] : [`${kind}/${namespace}/${name}`],
 ].includes(text);
 
-const isThis = (value: Mapping, {apiVersion, kind, name, document}: ManifestObject): boolean => {
-	const head = headOf(value);
+const isSameResource = (value: Mapping, {apiVersion, kind, name, document}: ManifestObject): boolean => {
+	const head = readResourceHeader(value);
 	return head.name === name && (head.kind ?? kind) === kind && (head.apiVersion ?? apiVersion) === apiVersion && head.namespace === document.namespace;
 };
 
-const kept = (value: Mapping): Mapping => {
+const withKeepPolicy = (value: Mapping): Mapping => {
 	const metadata = isMapping(value['metadata']) ? value['metadata'] : {};
 	const annotations = isMapping(metadata['annotations']) ? metadata['annotations'] : {};
-	return {...value, metadata: {...metadata, annotations: {...annotations, [keepPolicy.key]: keepPolicy.value}}};
+	return {...value, metadata: {...metadata, annotations: {...annotations, [keepPolicyAnnotation.key]: keepPolicyAnnotation.value}}};
 };
 
-const keepIn = (value: JsonValue, wanted: readonly ManifestObject[]): JsonValue => {
+const addKeepPolicy = (value: JsonValue, targets: readonly ManifestObject[]): JsonValue => {
 	if (!isMapping(value)) {
 		return value;
 	}
 
-	if (isList(value) && Array.isArray(value['items'])) {
+	if (isResourceList(value) && Array.isArray(value['items'])) {
 		const items = value['items'] as readonly JsonValue[];
-		const next = items.map(item => keepIn(item, wanted));
+		const next = items.map(item => addKeepPolicy(item, targets));
 		return next.every((item, index) => item === items[index]) ? value : {...value, items: next};
 	}
 
-	return wanted.some(object => isThis(value, object)) ? kept(value) : value;
+	return targets.some(object => isSameResource(value, object)) ? withKeepPolicy(value) : value;
 };
 
-type Chosen = {readonly objects: readonly ManifestObject[]; readonly stops: readonly Stop[]};
+type ResourceSelection = {readonly objects: readonly ManifestObject[]; readonly blockers: readonly Blocker[]};
 
-const chosenIn = (all: readonly ManifestObject[], names: readonly string[], last: Revision): Chosen => {
-	const found = names.map(name => ({name, objects: all.filter(object => isNamed(object, name))}));
+const selectResources = (resources: readonly ManifestObject[], names: readonly string[], last: Revision): ResourceSelection => {
+	const found = names.map(name => ({name, objects: resources.filter(object => matchesResourceName(object, name))}));
 	return {
 		objects: [...new Set(found.flatMap(({objects}) => objects))],
-		stops: found.flatMap(({name, objects}): readonly Stop[] => {
+		blockers: found.flatMap(({name, objects}): readonly Blocker[] => {
 			if (objects.length === 1) {
 				return [];
 			}
 
-			return [stop('name-one', objects.length === 0
-				? `Revision ${last.revision} does not contain ${name}. Use the form ${addressOf({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
-				: `${name} matches several resources: ${joinAnd(objects.map(({address}) => address))}.`, name)];
+			return [createBlocker('name-one', objects.length === 0
+				? `Revision ${last.revision} does not contain ${name}. Use the form ${formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
+				: `${name} matches several resources: ${joinWithAnd(objects.map(({address}) => address))}.`, name)];
 		}),
 	};
 };
 
-const isKept = ({document}: ManifestObject): boolean => isKeptStored(document.annotations);
+const hasKeepPolicy = ({document}: ManifestObject): boolean => isKeptOnUninstall(document.annotations);
 
-const planKeep = ({facts, choice}: RepairFacts, last: Revision) => {
-	const {objects, stops} = chosenIn(objectsOf(facts, last), choice.objects, last);
-	const open = objects.filter(object => !isKept(object));
+const planKeepPolicy = ({facts, choice}: RepairFacts, last: Revision) => {
+	const {objects, blockers} = selectResources(listRevisionResources(facts, last), choice.objects, last);
+	const unprotected = objects.filter(object => !hasKeepPolicy(object));
 	const manifest = last.record.decoded?.release?.manifest ?? '';
-	const edited = editManifest(manifest, value => ({keep: true, value: keepIn(value, open)}));
-	if (stops.length > 0 || open.length === 0) {
-		return unplanned(...stops, ...stops.length > 0 ? [] : [stop('nothing-to-repair', `Revision ${last.revision} already has the keep policy on ${joinAnd(objects.map(({address}) => address))}.`)]);
+	const edited = editManifest(manifest, value => ({keep: true, value: addKeepPolicy(value, unprotected)}));
+	if (blockers.length > 0 || unprotected.length === 0) {
+		return createBlockedRepair(...blockers, ...blockers.length > 0 ? [] : [createBlocker('nothing-to-repair', `Revision ${last.revision} already has the keep policy on ${joinWithAnd(objects.map(({address}) => address))}.`)]);
 	}
 
 	if (!edited.ok) {
-		return unplanned(stop('not-repairable', `The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`, last.record.object.name));
+		return createBlockedRepair(createBlocker('not-repairable', `The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`, last.record.object.name));
 	}
 
-	const named = joinAnd(open.map(({address}) => address));
+	const addressList = joinWithAnd(unprotected.map(({address}) => address));
 	return {
 		from: last.revision,
-		writes: [writeStep(
-			recordPatch(last, [{path: 'manifest', from: manifest, to: edited.manifest}]),
-			{title: `add the keep policy to ${named} in ${recordWords(last)}`, effect: 'no Helm version deletes it when uninstalling this release; live resources do not change'},
+		writes: [createWriteStep(
+			buildRecordPatch(last, [{path: 'manifest', from: manifest, to: edited.manifest}]),
+			{title: `add the keep policy to ${addressList} in ${formatRepairRecordLabel(last)}`, effect: 'no Helm version deletes it when uninstalling this release; live resources do not change'},
 		)],
-		stops: [],
+		blockers: [],
 		notes: [
 			'Upgrades and rollbacks check only the live resource before deleting it. To protect it from those, annotate it with exactly helm.sh/resource-policy: keep.',
 			'The next upgrade stores a new manifest. Add the annotation to the chart too, or remove the resource from the chart.',
 		],
-		check: `check that ${recordWords(last)} has the keep policy on ${named}`,
+		check: `check that ${formatRepairRecordLabel(last)} has the keep policy on ${addressList}`,
 	};
 };
 
@@ -109,29 +109,29 @@ const planKeep = ({facts, choice}: RepairFacts, last: Revision) => {
  * Adds `helm.sh/resource-policy: keep` to the latest stored manifest, which is where an uninstall reads it (verified on
  * Helm 3.22.0 and 4.3.1).
  */
-export const keep: Fix = {
+export const keepPolicyFix: Fix = {
 	code: 'keep',
 	offers(facts) {
-		const last = lastRevision(facts.history);
-		const taken = takenOf(facts).filter(({revisions, keep: {stored}}) => !stored && last !== null && revisions.includes(last.revision ?? -1));
-		return taken.length === 0
+		const last = getLastRevision(facts.history);
+		const ownedByOthers = getForeignOwnedResources(facts).filter(({revisions, keep: {stored}}) => !stored && last !== null && revisions.includes(last.revision ?? -1));
+		return ownedByOthers.length === 0
 			? []
-			: [offerOf(facts, {
+			: [createRepairSuggestion(facts, {
 				fix: 'keep',
-				title: `Keep ${joinAnd(taken.map(({address}) => address))} on uninstall`,
+				title: `Keep ${joinWithAnd(ownedByOthers.map(({address}) => address))} on uninstall`,
 				risk: 'medium',
-				evidence: taken.map(({address, owner}) => `${address} now belongs to ${owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : 'another owner'}, but revision ${last?.revision} still lists it`),
+				evidence: ownedByOthers.map(({address, owner}) => `${address} now belongs to ${owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : 'another owner'}, but revision ${last?.revision} still lists it`),
 				effect: 'Uninstalling this release, with any Helm version, leaves the resources that another release uses. No resources are applied.',
 				needs: null,
-				more: taken.map(({address}) => `--object=${address}`),
+				more: ownedByOthers.map(({address}) => `--object=${address}`),
 			})];
 	},
 	plan(repair) {
-		const last = lastRevision(repair.history);
-		if (last === null || !isRead(last) || isElsewhere(last)) {
-			return unplanned(stop('not-repairable', 'This release has no valid record that Helm could use for an uninstall.'));
+		const last = getLastRevision(repair.history);
+		if (last === null || !isDecodedRevision(last) || isMisplacedRecord(last)) {
+			return createBlockedRepair(createBlocker('not-repairable', 'This release has no valid record that Helm could use for an uninstall.'));
 		}
 
-		return repair.choice.objects.length === 0 ? unplanned(stop('name-one', 'Specify the resources to keep with --object ADDRESS.')) : planKeep(repair, last);
+		return repair.choice.objects.length === 0 ? createBlockedRepair(createBlocker('name-one', 'Specify the resources to keep with --object ADDRESS.')) : planKeepPolicy(repair, last);
 	},
 };

@@ -1,17 +1,17 @@
-import {hasControl, repairCommand, whyNoOwnCommand} from '../../command/command.ts';
+import {hasControlCharacters, buildRepairCommand, validateTriageCommandTarget} from '../../command/command.ts';
 import type {Facts} from '../../runbook/types.ts';
-import type {RepairOffer} from './types.ts';
+import type {RepairSuggestion} from './types.ts';
 
-type Offered = Omit<RepairOffer, 'command' | 'more'> & {readonly more?: readonly string[]};
+type RepairSuggestionInput = Omit<RepairSuggestion, 'command' | 'more'> & {readonly more?: readonly string[]};
 
 /** Adds the `helm-triage repair` command to a suggestion, unless it needs input from the user. */
-export const offerOf = ({release: {name, namespace: own}, target, ownFlags}: Pick<Facts, 'release' | 'target' | 'ownFlags'>, {more = [], ...offer}: Offered): RepairOffer => {
-	const place = {release: name, namespace: target?.namespace ?? own ?? '', ownFlags};
-	const wrong = whyNoOwnCommand(place) ?? (more.some(flag => hasControl(flag)) ? 'an argument contains a control character' : null);
+export const createRepairSuggestion = ({release: {name, namespace: releaseNamespace}, target, connectionFlags}: Pick<Facts, 'release' | 'target' | 'connectionFlags'>, {more: extraFlags = [], ...suggestion}: RepairSuggestionInput): RepairSuggestion => {
+	const location = {release: name, namespace: target?.namespace ?? releaseNamespace ?? '', connectionFlags};
+	const validationError = validateTriageCommandTarget(location) ?? (extraFlags.some(flag => hasControlCharacters(flag)) ? 'an argument contains a control character' : null);
 	return {
-		...offer,
-		more,
-		command: wrong === null && offer.needs === null ? repairCommand({...place, fix: offer.fix, more}) : null,
-		needs: offer.needs ?? (wrong === null ? null : `names that are valid in a command: ${wrong}`),
+		...suggestion,
+		more: extraFlags,
+		command: validationError === null && suggestion.needs === null ? buildRepairCommand({...location, fix: suggestion.fix, more: extraFlags}) : null,
+		needs: suggestion.needs ?? (validationError === null ? null : `names that are valid in a command: ${validationError}`),
 	};
 };

@@ -1,22 +1,22 @@
-import {isStatus} from '../../ledger/status.ts';
+import {isReleaseStatus} from '../../ledger/status.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {lastWriter, writesAsHelm} from '../../ledger/writers.ts';
-import type {Mismatch} from '../../record/types.ts';
-import {scoreOf} from '../../runbook/live-whole.ts';
+import {getLastFieldManager, isHelmRecordManager} from '../../ledger/writers.ts';
+import type {RecordMismatch} from '../../record/types.ts';
+import {getMatchScore} from '../../runbook/live-whole.ts';
 import type {Facts} from '../../runbook/types.ts';
 
 /** Whether the label or the payload (`body`) is correct, with the evidence. `side` is null if that is inconclusive. */
-export type Truth = {readonly side: 'label' | 'body' | null; readonly why: readonly string[]};
+export type MismatchResolution = {readonly side: 'label' | 'body' | null; readonly why: readonly string[]};
 
-type Vote = {readonly side: 'label' | 'body'; readonly why: string};
+type StatusEvidence = {readonly side: 'label' | 'body'; readonly why: string};
 
 /** An invalid status cannot have been written by Helm. */
-const byWord = ({body, label}: Mismatch): readonly Vote[] => {
-	if (isStatus(body) === isStatus(label)) {
+const inferFromValidStatus = ({body, label}: RecordMismatch): readonly StatusEvidence[] => {
+	if (isReleaseStatus(body) === isReleaseStatus(label)) {
 		return [];
 	}
 
-	return [isStatus(body)
+	return [isReleaseStatus(body)
 		? {side: 'body', why: `the label value (${label ?? 'unset'}) is not a Helm status`}
 		: {side: 'label', why: `the payload value (${body ?? 'unset'}) is not a Helm status`}];
 };
@@ -25,18 +25,18 @@ const byWord = ({body, label}: Mismatch): readonly Vote[] => {
  * Helm writes payload and label in one request. The payload is compressed and encoded, so a later manual edit almost
  * certainly changed the label.
  */
-const byHand = ({record: {object}}: Revision): readonly Vote[] => {
-	const last = lastWriter(object);
-	return last === null || writesAsHelm(last.manager) || last.manager === 'helm-triage'
+const inferFromLastManager = ({record: {object}}: Revision): readonly StatusEvidence[] => {
+	const last = getLastFieldManager(object);
+	return last === null || isHelmRecordManager(last.manager) || last.manager === 'helm-triage'
 		? []
 		: [{side: 'body', why: `${last.manager} last modified the record${last.time === null ? '' : ` at ${last.time}`}, and manual edits usually change labels rather than the payload`}];
 };
 
 /** If all live resources match the revision and are ready, `deployed` is the correct status. */
-const byLive = (facts: Facts, {revision}: Revision, {body, label}: Mismatch): readonly Vote[] => {
-	const says = body === 'deployed' ? 'body' : 'label';
-	return (body === 'deployed') !== (label === 'deployed') && scoreOf(facts, revision)?.whole === 'yes'
-		? [{side: says, why: `all resources of revision ${revision} are live and ready, and the ${says === 'body' ? 'payload' : 'label'} says deployed`}]
+const inferFromLiveResources = (facts: Facts, {revision}: Revision, {body, label}: RecordMismatch): readonly StatusEvidence[] => {
+	const deployedSide = body === 'deployed' ? 'body' : 'label';
+	return (body === 'deployed') !== (label === 'deployed') && getMatchScore(facts, revision)?.whole === 'yes'
+		? [{side: deployedSide, why: `all resources of revision ${revision} are live and ready, and the ${deployedSide === 'body' ? 'payload' : 'label'} says deployed`}]
 		: [];
 };
 
@@ -46,13 +46,13 @@ const byLive = (facts: Facts, {revision}: Revision, {body, label}: Mismatch): re
  * Helm uses the payload for locking and display, and the label to find the revision to upgrade from (verified on Helm
  * 3.22.0 and 4.3.1).
  */
-export const statusTruth = (facts: Facts, revision: Revision, mismatch: Mismatch): Truth => {
+export const resolveStatusMismatch = (facts: Facts, revision: Revision, mismatch: RecordMismatch): MismatchResolution => {
 	if (mismatch.label === null) {
 		return {side: 'body', why: ['the label is missing, but the payload has a value']};
 	}
 
-	const word = byWord(mismatch);
-	const votes = word.length > 0 ? word : [...byHand(revision), ...byLive(facts, revision, mismatch)];
-	const sides = new Set(votes.map(({side}) => side));
-	return {side: sides.size === 1 ? [...sides][0]! : null, why: votes.map(({why}) => why)};
+	const validityEvidence = inferFromValidStatus(mismatch);
+	const evidence = validityEvidence.length > 0 ? validityEvidence : [...inferFromLastManager(revision), ...inferFromLiveResources(facts, revision, mismatch)];
+	const sides = new Set(evidence.map(({side}) => side));
+	return {side: sides.size === 1 ? [...sides][0]! : null, why: evidence.map(({why}) => why)};
 };

@@ -1,15 +1,15 @@
 import type {FixCode} from '../../command/fix-codes.ts';
 import type {ObjectName} from '../../manifest/address.ts';
-import type {ServedNow} from '../../manifest/convert/map-versions.ts';
+import type {ServedApiSnapshot} from '../../manifest/convert/map-versions.ts';
 import type {JsonValue} from '../../record/types.ts';
 import type {Facts, Risk} from '../../runbook/types.ts';
-import type {Stop} from '../stops/stop.ts';
+import type {Blocker} from '../stops/stop.ts';
 import type {PlanStep} from '../types.ts';
-import type {WriteSetting} from '../writes/plan-of-writes.ts';
-import type {SeenController} from './finalizer/controller.ts';
+import type {WritePlanContext} from '../writes/plan-of-writes.ts';
+import type {ControllerSearchResult} from './finalizer/controller.ts';
 
 /** The requested repair and its options. Unspecified options are null or empty. */
-export type RepairChoice = {
+export type RepairOptions = {
 	readonly fix: FixCode;
 	/** The record to delete, keep deployed or migrate, as a revision number or a Secret or ConfigMap name. */
 	readonly record: string | null;
@@ -25,26 +25,26 @@ export type RepairChoice = {
 };
 
 /** The inputs to a repair plan. */
-export type RepairFacts = WriteSetting & {
+export type RepairFacts = WritePlanContext & {
 	/** The facts collected for diagnosis, including live resources. */
 	readonly facts: Facts;
-	readonly choice: RepairChoice;
+	readonly choice: RepairOptions;
 	/** Namespaces in which the original of a copied record was found. Null if not checked. */
 	readonly originals: readonly string[] | null;
 	/** API discovery results. Null if not loaded, since only API migration needs them. */
-	readonly served: ServedNow | null;
+	readonly served: ServedApiSnapshot | null;
 	/** The live resources to repair. Empty if the repair changes only release records. */
-	readonly live: readonly FoundObject[];
+	readonly live: readonly RepairTarget[];
 	/** Errors from reading those resources, one sentence each. */
-	readonly unread: readonly string[];
+	readonly readErrors: readonly string[];
 	/** Workloads that appear to handle the finalizer. Null if not checked. */
-	readonly controller: SeenController | null;
+	readonly controller: ControllerSearchResult | null;
 	/** Blockers for RBAC permissions that the user lacks. */
-	readonly denied: readonly Stop[];
+	readonly denied: readonly Blocker[];
 };
 
 /** A live resource to repair. `logs` says whether it has pod logs to save, and is null for kinds without logs. */
-export type FoundObject = {
+export type RepairTarget = {
 	readonly address: string;
 	readonly name: ObjectName;
 	readonly live: JsonValue;
@@ -56,14 +56,14 @@ export type PlannedRepair = {
 	/** The affected revision, or null unless there is exactly one. */
 	readonly from: number | null;
 	readonly writes: readonly PlanStep[];
-	readonly stops: readonly Stop[];
+	readonly blockers: readonly Blocker[];
 	readonly notes: readonly string[];
 	/** The title of the final verification step, starting with `check that`. */
 	readonly check: string;
 };
 
 /** A repair that applies to a release and is suggested to the user. */
-export type RepairOffer = {
+export type RepairSuggestion = {
 	readonly fix: FixCode;
 	readonly title: string;
 	readonly risk: Risk;
@@ -81,6 +81,6 @@ export type RepairOffer = {
 export type Fix = {
 	readonly code: FixCode;
 	/** Returns this fix's suggestions for a release. Empty if it does not apply. */
-	readonly offers: (facts: Facts) => readonly RepairOffer[];
+	readonly offers: (facts: Facts) => readonly RepairSuggestion[];
 	readonly plan: (facts: RepairFacts) => PlannedRepair;
 };

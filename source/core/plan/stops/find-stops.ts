@@ -1,47 +1,47 @@
 import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import type {RollbackFacts} from '../facts.ts';
-import type {PlannedObject, StopReason} from '../types.ts';
-import {hookObjects} from './hook-objects.ts';
-import {hookFailedBefore} from './hooks.ts';
-import {kindNotServed, manifestUnreadable} from './manifests.ts';
-import {autoscaled, deletesData, deletesForeign, objectUnread, refused, takesOver} from './objects.ts';
-import {forceNotServerSide, helm3DropsApplyMethod, helmDeletesOnVersionChange, helmDropsSequence, helmUnfit, jobsWithoutWait, lockNotStale, ownedElsewhere, uninstallMayRun} from './others.ts';
-import {badName, newestUndecodable, recordElsewhere, recordWithoutInfo, sameManifest, targetNotCompleted, targetStops} from './records.ts';
-import {rightsMissing} from './rights.ts';
-import {toReason, type FindStops} from './stop.ts';
+import type {PlannedObject, PlanBlocker} from '../types.ts';
+import {checkLeftoverRollbackHooks} from './hook-objects.ts';
+import {checkFailedRollbackHooks} from './hooks.ts';
+import {checkRollbackKinds, checkRollbackManifests} from './manifests.ts';
+import {checkAutoscaledReplicas, checkRollbackDataLoss, checkUnownedRollbackDeletions, checkRollbackResourcesReadable, checkRejectedResources, checkOwnershipTakeover} from './objects.ts';
+import {checkForceConflictsSupported, checkApplyMethodPreserved, checkApiVersionDeletionBug, checkSequencingPreserved, checkHelmSupported, checkWaitForJobs, checkActiveLock, checkManagedByOtherTool, checkUninstallInProgress} from './others.ts';
+import {checkRollbackArguments, checkLatestRecordDecodable, checkMisplacedRecords, checkRollbackRecordInfo, checkNoOpRollback, checkTargetCompleted, checkRollbackTarget} from './records.ts';
+import {checkRollbackPermissions} from './rights.ts';
+import {toPlanBlocker, type RollbackCheck} from './stop.ts';
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
-const all: readonly FindStops[] = [
-	badName,
-	targetStops,
-	newestUndecodable,
-	recordElsewhere,
-	recordWithoutInfo,
-	lockNotStale,
-	uninstallMayRun,
-	ownedElsewhere,
-	kindNotServed,
-	manifestUnreadable,
-	deletesData,
-	deletesForeign,
-	forceNotServerSide,
-	jobsWithoutWait,
-	refused,
-	rightsMissing,
-	objectUnread,
-	takesOver,
-	autoscaled,
-	hookFailedBefore,
-	hookObjects,
-	targetNotCompleted,
-	sameManifest,
-	helm3DropsApplyMethod,
-	helmDropsSequence,
-	helmDeletesOnVersionChange,
-	helmUnfit,
+const rollbackChecks: readonly RollbackCheck[] = [
+	checkRollbackArguments,
+	checkRollbackTarget,
+	checkLatestRecordDecodable,
+	checkMisplacedRecords,
+	checkRollbackRecordInfo,
+	checkActiveLock,
+	checkUninstallInProgress,
+	checkManagedByOtherTool,
+	checkRollbackKinds,
+	checkRollbackManifests,
+	checkRollbackDataLoss,
+	checkUnownedRollbackDeletions,
+	checkForceConflictsSupported,
+	checkWaitForJobs,
+	checkRejectedResources,
+	checkRollbackPermissions,
+	checkRollbackResourcesReadable,
+	checkOwnershipTakeover,
+	checkAutoscaledReplicas,
+	checkFailedRollbackHooks,
+	checkLeftoverRollbackHooks,
+	checkTargetCompleted,
+	checkNoOpRollback,
+	checkApplyMethodPreserved,
+	checkSequencingPreserved,
+	checkApiVersionDeletionBug,
+	checkHelmSupported,
 ];
 
 /** Runs all rollback preflight checks and marks the blockers that were acknowledged. */
-export const findStops = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]): readonly StopReason[] => all
-	.flatMap(find => find(facts, changes, objects))
-	.map(stop => toReason(stop, facts.acknowledge));
+export const findRollbackBlockers = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]): readonly PlanBlocker[] => rollbackChecks
+	.flatMap(check => check(facts, changes, objects))
+	.map(blocker => toPlanBlocker(blocker, facts.acknowledge));

@@ -1,9 +1,9 @@
-import {ownerNames, pauses} from '../../ownership/owner-words.ts';
-import {tellSource} from '../../policy/tell-source.ts';
-import {methodOf, newestOf, revisionOf, type RollbackFacts} from '../facts.ts';
-import type {FindStops, Stop} from './stop.ts';
+import {toolDisplayNames, pauseInstructions} from '../../ownership/owner-words.ts';
+import {formatPolicySource} from '../../policy/tell-source.ts';
+import {getRollbackApplyMethod, findNewestRecord, findStoredRevision, type RollbackFacts} from '../facts.ts';
+import type {RollbackCheck, Blocker} from './stop.ts';
 
-const lockWords = {
+const lockVerdictMessages = {
 	held: 'a Helm client may still be running',
 	'final-write-lost': 'it may be fully applied, with only the final status update missing',
 	'cannot-tell': 'it is unknown whether a Helm client is still running',
@@ -13,14 +13,14 @@ const lockWords = {
  * Rolling back while another client is running leaves two deployed revisions, and both commands report success
  * (verified on Helm 3 and 4). A lock stays held despite `--client-dead` if its client was seen running.
  */
-export const lockNotStale = ({lock, clientDead}: Pick<RollbackFacts, 'lock' | 'clientDead'>): readonly Stop[] => {
+export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' | 'clientDead'>): readonly Blocker[] => {
 	if (lock === null || lock.verdict === 'none' || lock.verdict === 'stale' || (clientDead !== null && lock.verdict !== 'held')) {
 		return [];
 	}
 
 	return [{
 		code: 'lock-not-stale',
-		message: `Revision ${lock.revision} locks the release, and ${lockWords[lock.verdict]}.${lock.reasons.map(reason => ` ${reason}`).join('')}${lock.reasons.some(reason => reason.includes('--client-dead')) ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'}`,
+		message: `Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.${lock.reasons.map(reason => ` ${reason}`).join('')}${lock.reasons.some(reason => reason.includes('--client-dead')) ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'}`,
 		object: null,
 	}];
 };
@@ -28,15 +28,15 @@ export const lockNotStale = ({lock, clientDead}: Pick<RollbackFacts, 'lock' | 'c
 /**
  * A controller or Terraform can revert manual changes within minutes. The user can acknowledge this after pausing it.
  */
-export const ownedElsewhere = ({owners}: Pick<RollbackFacts, 'owners'>): readonly Stop[] => owners.map(({tool, mark, where}) => ({
+export const checkManagedByOtherTool = ({owners}: Pick<RollbackFacts, 'owners'>): readonly Blocker[] => owners.map(({tool, mark, where}) => ({
 	code: 'owned-elsewhere' as const,
-	message: `${ownerNames[tool]} manages this release (${mark} in ${where}) and reverts manual changes. Change its source instead, or first ${pauses[tool]}, then acknowledge this blocker and confirm with the tool's name.`,
+	message: `${toolDisplayNames[tool]} manages this release (${mark} in ${where}) and reverts manual changes. Change its source instead, or first ${pauseInstructions[tool]}, then acknowledge this blocker and confirm with the tool's name.`,
 	object: tool,
 }));
 
 /** Helm takes no lock for an uninstall, so a recent `uninstalling` record may mean that one is still running. */
-export const uninstallMayRun = ({history, now, staleAfter, clientDead}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead'>): readonly Stop[] => {
-	const newest = newestOf(history);
+export const checkUninstallInProgress = ({history, now, staleAfter, clientDead}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead'>): readonly Blocker[] => {
+	const newest = findNewestRecord(history);
 	if (newest?.status !== 'uninstalling' || clientDead !== null) {
 		return [];
 	}
@@ -52,41 +52,41 @@ export const uninstallMayRun = ({history, now, staleAfter, clientDead}: Pick<Rol
  * Helm 3 drops `apply_method` from every record it rewrites, so the next Helm 4 upgrade uses client-side apply
  * (verified with 3.22.0 after 4.3.1).
  */
-export const helm3DropsApplyMethod: FindStops = ({helm, history, to}) => {
-	const touched = [revisionOf(history, history.believed.last), revisionOf(history, history.believed.deployed), revisionOf(history, to)];
-	const marked = touched.find(revision => revision !== null && revision.applyMethod !== null);
-	return helm?.major === 3 && marked
-		? [{code: 'helm3-drops-apply-method', message: `Helm 4 created revision ${marked.revision} (apply_method ${marked.applyMethod}). Helm ${helm.version} permanently drops that field, so the next Helm 4 upgrade will use client-side apply. Use Helm 4 if you can.`, object: null}]
+export const checkApplyMethodPreserved: RollbackCheck = ({helm, history, to}) => {
+	const touched = [findStoredRevision(history, history.believed.last), findStoredRevision(history, history.believed.deployed), findStoredRevision(history, to)];
+	const affected = touched.find(revision => revision !== null && revision.applyMethod !== null);
+	return helm?.major === 3 && affected
+		? [{code: 'helm3-drops-apply-method', message: `Helm 4 created revision ${affected.revision} (apply_method ${affected.applyMethod}). Helm ${helm.version} permanently drops that field, so the next Helm 4 upgrade will use client-side apply. Use Helm 4 if you can.`, object: null}]
 		: [];
 };
 
 /** No released Helm version preserves HIP-0025 resource ordering or its marker in the release record. */
-export const helmDropsSequence: FindStops = ({history, to}) => {
-	const touched = [revisionOf(history, history.believed.last), revisionOf(history, to)];
-	const marked = touched.find(revision => revision?.record.decoded?.release?.sequenced === true);
-	return marked ? [{code: 'helm-drops-sequence', message: `Revision ${marked.revision} used resource sequencing from an unreleased Helm build. This Helm applies all resources at once and drops the sequencing marker.`, object: null}] : [];
+export const checkSequencingPreserved: RollbackCheck = ({history, to}) => {
+	const touched = [findStoredRevision(history, history.believed.last), findStoredRevision(history, to)];
+	const affected = touched.find(revision => revision?.record.decoded?.release?.sequenced === true);
+	return affected ? [{code: 'helm-drops-sequence', message: `Revision ${affected.revision} used resource sequencing from an unreleased Helm build. This Helm applies all resources at once and drops the sequencing marker.`, object: null}] : [];
 };
 
 /**
  * Helm detects the conflict only after writing its record, leaving the last revision superseded and the new one failed
  * (verified on 4.3.1). Helm 3 has no such flag.
  */
-export const forceNotServerSide: FindStops = facts => facts.policy.forceConflicts.value && methodOf(facts) !== 'ssa'
+export const checkForceConflictsSupported: RollbackCheck = facts => facts.policy.forceConflicts.value && getRollbackApplyMethod(facts) !== 'ssa'
 	? [{code: 'force-not-server-side', message: `--force-conflicts requires server-side apply, but this rollback uses client-side apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.to} did`}. Helm would create a revision and then fail.`, object: null}]
 	: [];
 
-export const jobsWithoutWait = ({policy: {wait, waitForJobs}}: Pick<RollbackFacts, 'policy'>): readonly Stop[] => waitForJobs.value && waitForJobs.source.kind === 'flag' && wait.value === 'hookOnly'
-	? [{code: 'jobs-without-wait', message: `--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly (${tellSource(wait.source)}). Helm would silently skip waiting for Jobs.`, object: null}]
+export const checkWaitForJobs = ({policy: {wait, waitForJobs}}: Pick<RollbackFacts, 'policy'>): readonly Blocker[] => waitForJobs.value && waitForJobs.source.kind === 'flag' && wait.value === 'hookOnly'
+	? [{code: 'jobs-without-wait', message: `--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly (${formatPolicySource(wait.source)}). Helm would silently skip waiting for Jobs.`, object: null}]
 	: [];
 
-export const helmUnfit = ({helm, helmProblem, world}: Pick<RollbackFacts, 'helm' | 'helmProblem' | 'world'>): readonly Stop[] => {
-	if (world === 'folder') {
+export const checkHelmSupported = ({helm, helmProblem: helmError, backend}: Pick<RollbackFacts, 'helm' | 'helmProblem' | 'backend'>): readonly Blocker[] => {
+	if (backend === 'folder') {
 		return [];
 	}
 
 	if (helm === null) {
-		const code = helmProblem?.code === 'helm-unsupported' ? 'helm-unsupported' : 'helm-missing';
-		return [{code, message: `${helmProblem?.message ?? 'Helm was not found.'} The command can be previewed but not run.${helmProblem?.hint === undefined || helmProblem.hint === null ? '' : ` ${helmProblem.hint}`}`, object: null, isFatal: true}];
+		const code = helmError?.code === 'helm-unsupported' ? 'helm-unsupported' : 'helm-missing';
+		return [{code, message: `${helmError?.message ?? 'Helm was not found.'} The command can be previewed but not run.${helmError?.hint === undefined || helmError.hint === null ? '' : ` ${helmError.hint}`}`, object: null, isFatal: true}];
 	}
 
 	// Helm 2 talks to Tiller and cannot read these release records at all.
@@ -97,8 +97,8 @@ export const helmUnfit = ({helm, helmProblem, world}: Pick<RollbackFacts, 'helm'
 };
 
 /** Helm 4.0 and 4.1 treat a resource under another apiVersion as a different resource: they update it, then delete it. */
-export const helmDeletesOnVersionChange: FindStops = ({helm}, {changed, before}) => helm?.major === 4 && helm.minor < 2
-	? changed.filter(({address, apiVersion}) => before.get(address)?.apiVersion !== apiVersion).map(({address}): Stop => ({
+export const checkApiVersionDeletionBug: RollbackCheck = ({helm}, {changed, before}) => helm?.major === 4 && helm.minor < 2
+	? changed.filter(({address, apiVersion}) => before.get(address)?.apiVersion !== apiVersion).map(({address}): Blocker => ({
 		code: 'helm-unsupported',
 		message: `Helm ${helm.version} can delete ${address} because its apiVersion differs between the two revisions. Choose Helm 4.2 or newer with --helm PATH.`,
 		object: address,

@@ -1,9 +1,9 @@
 import type {ManifestChanges} from '../../manifest/compare-manifests.ts';
 import type {RollbackFacts} from '../facts.ts';
-import type {PlannedObject, StopReason} from '../types.ts';
+import type {PlannedObject, PlanBlocker} from '../types.ts';
 
 /** Every reason that can block a plan. Scripts depend on these codes, so never rename or remove one. */
-export const stopCodes = [
+export const blockerCodes = [
 	'bad-name',
 	'target-missing',
 	'target-undecodable',
@@ -86,10 +86,10 @@ export const stopCodes = [
 	'nothing-to-adopt',
 ] as const;
 
-export type StopCode = typeof stopCodes[number];
+export type BlockerCode = typeof blockerCodes[number];
 
 /** Blockers that the user can override with `--acknowledge CODE`. All others must be fixed. */
-export const acknowledgeable: ReadonlySet<StopCode> = new Set<StopCode>([
+export const acknowledgeableBlockerCodes: ReadonlySet<BlockerCode> = new Set<BlockerCode>([
 	'owned-elsewhere',
 	'deletes-data-absent',
 	'deletes-unmarked',
@@ -125,18 +125,18 @@ export const acknowledgeable: ReadonlySet<StopCode> = new Set<StopCode>([
 ]);
 
 /** A failed preflight check. */
-export type Stop = {
-	readonly code: StopCode;
+export type Blocker = {
+	readonly code: BlockerCode;
 	readonly message: string;
 	readonly object: string | null;
 	/** Set when this occurrence cannot be acknowledged, although its code usually can. */
 	readonly isFatal?: boolean;
 };
 
-export type FindStops = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => readonly Stop[];
+export type RollbackCheck = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => readonly Blocker[];
 
 /** Adds whether the blocker can be acknowledged, and whether the user has done so. */
-export const toReason = ({isFatal = false, ...stop}: Stop, acknowledged: readonly string[]): StopReason => {
-	const acknowledge = !isFatal && acknowledgeable.has(stop.code) ? stop.code : null;
-	return {...stop, acknowledge, acknowledged: acknowledge !== null && acknowledged.includes(acknowledge)};
+export const toPlanBlocker = ({isFatal = false, ...blocker}: Blocker, acknowledged: readonly string[]): PlanBlocker => {
+	const acknowledge = !isFatal && acknowledgeableBlockerCodes.has(blocker.code) ? blocker.code : null;
+	return {...blocker, acknowledge, acknowledged: acknowledge !== null && acknowledged.includes(acknowledge)};
 };

@@ -1,35 +1,35 @@
-import {whyNoCommand} from '../../command/command.ts';
-import type {HelmFound} from '../../helm/found.ts';
-import {lastRevision} from '../../ledger/believed.ts';
+import {validateCommandTarget} from '../../command/command.ts';
+import type {HelmBinary} from '../../helm/found.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
 import type {Lock, Revision} from '../../ledger/types.ts';
 import type {KindScope} from '../../manifest/address.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
-import type {Owner} from '../../ownership/types.ts';
+import type {ExternalOwner} from '../../ownership/types.ts';
 import type {Policy} from '../../policy/policy.ts';
 import type {ReleasePolicies} from '../../policy/types.ts';
-import type {Known} from '../../problem/known.ts';
-import type {Problem} from '../../problem/problem.ts';
+import type {MaybeKnown} from '../../problem/known.ts';
+import type {AppError} from '../../problem/problem.ts';
 import type {JsonValue, Release} from '../../record/types.ts';
 import type {NamespaceState} from '../../surroundings/types.ts';
-import {stripControl} from '../../text/sanitise.ts';
-import type {PlanSetting} from '../plan-frame.ts';
-import type {TriedWrite} from '../rehearsal/tried.ts';
-import type {SeenController} from '../repair/finalizer/controller.ts';
+import {stripControlCharacters} from '../../text/sanitise.ts';
+import type {PlanContext} from '../plan-frame.ts';
+import type {DryRunResult} from '../rehearsal/tried.ts';
+import type {ControllerSearchResult} from '../repair/finalizer/controller.ts';
 
 /** An RBAC permission that the user lacks. A null `address` refers to the release records. */
-type DeniedDelete = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
+type DeniedUninstallPermission = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
 
 /** The PersistentVolume bound to a PVC. `reclaim` is its reclaim policy, or null if that could not be read. */
-export type Volume = {readonly name: string; readonly reclaim: string | null};
+export type BoundVolume = {readonly name: string; readonly reclaim: string | null};
 
 /**
  * A PVC created from a StatefulSet's volumeClaimTemplates. `deleted` is true if
  * `persistentVolumeClaimRetentionPolicy.whenDeleted` is `Delete`.
  */
-export type MadeClaim = {readonly address: string; readonly maker: string; readonly deleted: boolean};
+export type StatefulSetPvc = {readonly address: string; readonly statefulSet: string; readonly deleted: boolean};
 
 /** The inputs to an uninstall plan. Data that could not be read is treated as unknown, never as absent. */
-export type UninstallFacts = PlanSetting & {
+export type UninstallFacts = PlanContext & {
 	readonly lock: Lock | null;
 	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
 	readonly clientDead: string | null;
@@ -37,14 +37,14 @@ export type UninstallFacts = PlanSetting & {
 	readonly now: number | null;
 	/** Age in seconds after which a lock counts as stale. */
 	readonly staleAfter: number;
-	readonly owners: readonly Owner[];
-	readonly helm: HelmFound | null;
+	readonly owners: readonly ExternalOwner[];
+	readonly helm: HelmBinary | null;
 	/** The error from locating the Helm binary. Null if it was found or not searched for. */
-	readonly helmProblem: Problem | null;
+	readonly helmProblem: AppError | null;
 	/** Helm connection flags other than context and namespace. */
 	readonly helmFlags: readonly string[];
 	/** Uncached API discovery results. `unanswered` lists the group versions that did not respond. */
-	readonly served: Known<{readonly kinds: readonly KindScope[]; readonly unanswered: readonly string[]}>;
+	readonly served: MaybeKnown<{readonly kinds: readonly KindScope[]; readonly unavailableGroups: readonly string[]}>;
 	/** The manifest of the latest revision that Helm can read. */
 	readonly documents: readonly ManifestDocument[];
 	/** That revision's hook manifests, each with its index in the record. */
@@ -52,28 +52,28 @@ export type UninstallFacts = PlanSetting & {
 	/** Names of the CRDs in the chart's `crds/` directory, which an uninstall never deletes. */
 	readonly crds: readonly string[];
 	/** Live manifest and hook resources, keyed by address. Null means that the resource does not exist. */
-	readonly live: ReadonlyMap<string, Known<JsonValue>>;
+	readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
 	/**
 	 * Dry-run results for hooks whose resources already exist, keyed by address. Empty unless Helm uses server-side
 	 * apply.
 	 */
-	readonly triedHooks: ReadonlyMap<string, TriedWrite>;
+	readonly hookDryRuns: ReadonlyMap<string, DryRunResult>;
 	/** The volumes of the PVCs to be deleted, keyed by PVC address. Null for an unbound PVC. */
-	readonly volumes: ReadonlyMap<string, Known<Volume | null>>;
+	readonly volumes: ReadonlyMap<string, MaybeKnown<BoundVolume | null>>;
 	/** PVCs created by the release's StatefulSets. */
-	readonly madeClaims: Known<readonly MadeClaim[]>;
+	readonly statefulSetPvcs: MaybeKnown<readonly StatefulSetPvc[]>;
 	/** The number of custom resources for each CRD to be deleted, keyed by CRD address. */
-	readonly ofKinds: ReadonlyMap<string, Known<number>>;
+	readonly ofKinds: ReadonlyMap<string, MaybeKnown<number>>;
 	/** Other releases in each namespace to be deleted, keyed by namespace. */
 	readonly releasesIn: ReadonlyMap<string, readonly string[]>;
 	/** Likely controllers for the third-party finalizers on resources to be deleted, keyed by `getFinalizerKey`. */
-	readonly controllers: ReadonlyMap<string, SeenController>;
+	readonly controllers: ReadonlyMap<string, ControllerSearchResult>;
 	/** The release namespace, or null if it does not exist. */
-	readonly home: Known<NamespaceState | null>;
+	readonly home: MaybeKnown<NamespaceState | null>;
 	/** Releases that depend on this one according to the config file and will stay installed. */
-	readonly dependents: readonly Dependent[];
+	readonly dependents: readonly DependentRelease[];
 	/** Permissions that the uninstall needs and the API server denies. */
-	readonly denied: readonly DeniedDelete[];
+	readonly denied: readonly DeniedUninstallPermission[];
 	readonly policy: Policy;
 	/** The config file settings from which `policy` was resolved. */
 	readonly policies: ReleasePolicies;
@@ -82,28 +82,28 @@ export type UninstallFacts = PlanSetting & {
 };
 
 /** `seen` is false if the release's existence could not be verified. */
-export type Dependent = {readonly release: string; readonly seen: boolean};
+export type DependentRelease = {readonly release: string; readonly seen: boolean};
 
-export const handledKey = (address: string, finalizer: string): string => `${address} ${finalizer}`;
+export const getFinalizerKey = (address: string, finalizer: string): string => `${address} ${finalizer}`;
 
 /** Helm uninstalls the latest revision that it can decode. */
-export const takenLast = ({history}: Pick<UninstallFacts, 'history'>): Revision | null => lastRevision(history);
+export const getRevisionToUninstall = ({history}: Pick<UninstallFacts, 'history'>): Revision | null => getLastRevision(history);
 
 /** Returns null if the record could not be read. */
-export const takenRelease = (facts: Pick<UninstallFacts, 'history'>): Release | null => takenLast(facts)?.record.decoded?.release ?? null;
+export const getReleaseToUninstall = (facts: Pick<UninstallFacts, 'history'>): Release | null => getRevisionToUninstall(facts)?.record.decoded?.release ?? null;
 
 /**
  * For a release already uninstalled with `--keep-history`, Helm deletes no resources and runs no hooks (verified on
  * Helm 3.22.0 and 4.3.1).
  */
-export const onlyRecordsLeft = (facts: Pick<UninstallFacts, 'history'>): boolean => takenLast(facts)?.status === 'uninstalled';
+export const isAlreadyUninstalled = (facts: Pick<UninstallFacts, 'history'>): boolean => getRevisionToUninstall(facts)?.status === 'uninstalled';
 
 /**
  * Helm 4.3 and later check ownership before deleting a resource (verified on 4.3.1; 3.22.0 deletes by name). Without a
  * Helm binary, assumes the older, more destructive behavior.
  */
-export const leavesForeign = ({helm}: Pick<UninstallFacts, 'helm'>): boolean => helm !== null && (helm.major > 4 || (helm.major === 4 && helm.minor >= 3));
+export const skipsUnownedResources = ({helm}: Pick<UninstallFacts, 'helm'>): boolean => helm !== null && (helm.major > 4 || (helm.major === 4 && helm.minor >= 3));
 
 /** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
-export const whyNoUninstall = ({history, cluster, helmFlags}: Pick<UninstallFacts, 'history' | 'cluster' | 'helmFlags'>): string | null => whyNoCommand({release: history.release.name, namespace: cluster.namespace, context: cluster.context})
-	?? (helmFlags.some(flag => stripControl(flag, 'mark') !== flag) ? 'a connection flag contains a control character' : null);
+export const validateUninstallArguments = ({history, cluster, helmFlags}: Pick<UninstallFacts, 'history' | 'cluster' | 'helmFlags'>): string | null => validateCommandTarget({release: history.release.name, namespace: cluster.namespace, context: cluster.context})
+	?? (helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag) ? 'a connection flag contains a control character' : null);

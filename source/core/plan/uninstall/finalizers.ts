@@ -1,8 +1,8 @@
-import {textListAt} from '../../health/read.ts';
-import {isApiObject, objectAt, textAt} from '../../object/api-value.ts';
+import {getStringList} from '../../health/read.ts';
+import {isApiObject, getObjectField, getStringField} from '../../object/api-value.ts';
 import type {JsonValue} from '../../record/types.ts';
 
-const ofTheCluster: ReadonlySet<string> = new Set([
+const controlPlaneFinalizers: ReadonlySet<string> = new Set([
 	'foregroundDeletion',
 	'orphan',
 	'kubernetes',
@@ -16,15 +16,15 @@ const ofTheCluster: ReadonlySet<string> = new Set([
 /**
  * A finalizer that the control plane does not handle. `writer` is the field manager that set it, or null if unknown.
  */
-export type OpenFinalizer = {readonly name: string; readonly writer: string | null};
+export type ThirdPartyFinalizer = {readonly name: string; readonly writer: string | null};
 
-const writerOf = (metadata: Readonly<Record<string, unknown>>, name: string): string | null => {
+const findFinalizerManager = (metadata: Readonly<Record<string, unknown>>, name: string): string | null => {
 	const entries = Array.isArray(metadata['managedFields']) ? metadata['managedFields'].filter(entry => isApiObject(entry)) : [];
-	const entry = entries.find(candidate => Object.hasOwn(objectAt(objectAt(objectAt(candidate, 'fieldsV1'), 'f:metadata'), 'f:finalizers'), `v:${JSON.stringify(name)}`));
-	return entry === undefined ? null : textAt(entry, 'manager');
+	const entry = entries.find(candidate => Object.hasOwn(getObjectField(getObjectField(getObjectField(candidate, 'fieldsV1'), 'f:metadata'), 'f:finalizers'), `v:${JSON.stringify(name)}`));
+	return entry === undefined ? null : getStringField(entry, 'manager');
 };
 
-export const openFinalizers = (live: JsonValue): readonly OpenFinalizer[] => {
-	const metadata = isApiObject(live) ? objectAt(live, 'metadata') : {};
-	return textListAt(metadata, 'finalizers').filter(name => !ofTheCluster.has(name)).map(name => ({name, writer: writerOf(metadata, name)}));
+export const listThirdPartyFinalizers = (live: JsonValue): readonly ThirdPartyFinalizer[] => {
+	const metadata = isApiObject(live) ? getObjectField(live, 'metadata') : {};
+	return getStringList(metadata, 'finalizers').filter(name => !controlPlaneFinalizers.has(name)).map(name => ({name, writer: findFinalizerManager(metadata, name)}));
 };

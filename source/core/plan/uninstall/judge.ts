@@ -1,87 +1,87 @@
-import {lastRevision} from '../../ledger/believed.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
 import type {History} from '../../ledger/types.ts';
-import {joinAnd} from '../../ledger/words.ts';
-import {timeoutCause} from '../../policy/timeout-cause.ts';
-import {counted} from '../../text/plural.ts';
-import {capitalised} from '../capitalised.ts';
-import {stateNow} from '../ending.ts';
-import {howHelmEnded} from '../helm-error.ts';
-import type {HelmJudge} from '../helm-judge.ts';
-import type {LeftObject, Stranger} from '../outcome.ts';
+import {joinWithAnd} from '../../ledger/words.ts';
+import {describeExpiredTimeout} from '../../policy/timeout-cause.ts';
+import {formatCount} from '../../text/plural.ts';
+import {capitalizeSentence} from '../capitalised.ts';
+import {describeCurrentReleaseState} from '../ending.ts';
+import {describeHelmExit} from '../helm-error.ts';
+import type {HelmResultEvaluator} from '../helm-judge.ts';
+import type {RemainingResource, ConcurrentWrite} from '../outcome.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
 
-const words = (revision: number | null): string => revision === null ? 'an unnumbered revision' : `revision ${revision}`;
+const formatRevisionOrUnnumbered = (revision: number | null): string => revision === null ? 'an unnumbered revision' : `revision ${revision}`;
 
 /** Any other status must have been written by another client. */
-const ours = new Set<string | null>(['uninstalling', 'uninstalled', 'superseded']);
+const statusesWrittenByUninstall = new Set<string | null>(['uninstalling', 'uninstalled', 'superseded']);
 
-const atFirstWrite: HelmJudge<UninstallPlan>['atFirstWrite'] = ({records}, now) => {
+const findWritesBeforeUninstall: HelmResultEvaluator<UninstallPlan>['atFirstWrite'] = ({records}, current) => {
 	const before = new Map(records.map(record => [record.name, record]));
-	return now.flatMap(({name, resourceVersion, revision, status}): Stranger[] => {
+	return current.flatMap(({name, resourceVersion, revision, status}): ConcurrentWrite[] => {
 		const old = before.get(name);
 		if (old === undefined) {
-			return [{revision, what: `Another client created ${words(revision)} (${status ?? 'no status'}) between the preview and Helm's first write.`}];
+			return [{revision, what: `Another client created ${formatRevisionOrUnnumbered(revision)} (${status ?? 'no status'}) between the preview and Helm's first write.`}];
 		}
 
-		return old.resourceVersion === resourceVersion || ours.has(status) ? [] : [{revision, what: `Another client updated ${words(revision)} (${status ?? 'no status'}) between the preview and Helm's first write.`}];
+		return old.resourceVersion === resourceVersion || statusesWrittenByUninstall.has(status) ? [] : [{revision, what: `Another client updated ${formatRevisionOrUnnumbered(revision)} (${status ?? 'no status'}) between the preview and Helm's first write.`}];
 	});
 };
 
 /** An uninstall never creates a revision, so a new one came from another client. */
-const added = ({records}: UninstallPlan, after: History): readonly Stranger[] => {
+const findRevisionsAddedDuringUninstall = ({records}: UninstallPlan, after: History): readonly ConcurrentWrite[] => {
 	const known = new Set(records.map(({name}) => name));
-	return after.revisions.filter(({record}) => !known.has(record.object.name)).map(({revision, status, description}): Stranger => ({
+	return after.revisions.filter(({record}) => !known.has(record.object.name)).map(({revision, status, description}): ConcurrentWrite => ({
 		revision,
-		what: `Another client created ${words(revision)} during the uninstall (${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
+		what: `Another client created ${formatRevisionOrUnnumbered(revision)} during the uninstall (${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
 	}));
 };
 
 /** Finds status changes that an uninstall cannot cause, such as a client presumed dead completing its operation. */
-const rewritten = (before: History, after: History): readonly Stranger[] => {
+const findStatusChangesDuringUninstall = (before: History, after: History): readonly ConcurrentWrite[] => {
 	const old = new Map(before.revisions.map(({record, status}) => [record.object.name, status]));
 	return after.revisions
-		.filter(({record, status}) => old.has(record.object.name) && old.get(record.object.name) !== status && !ours.has(status))
-		.map(({revision, record, status}): Stranger => ({revision, what: `Another client changed ${words(revision)} from ${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the uninstall.`}));
+		.filter(({record, status}) => old.has(record.object.name) && old.get(record.object.name) !== status && !statusesWrittenByUninstall.has(status))
+		.map(({revision, record, status}): ConcurrentWrite => ({revision, what: `Another client changed ${formatRevisionOrUnnumbered(revision)} from ${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the uninstall.`}));
 };
 
 /** Helm deletes only the records that it can decode. */
-const takenRecords = ({before}: UninstallOutcome): ReadonlySet<string> => new Set(before.revisions.filter(({record}) => record.decoded?.ok !== false).map(({record}) => record.object.name));
+const getDeletableRecordNames = ({before}: UninstallOutcome): ReadonlySet<string> => new Set(before.revisions.filter(({record}) => record.decoded?.ok !== false).map(({record}) => record.object.name));
 
-const recordsAreRight = (outcome: UninstallOutcome): boolean => {
+const recordsConfirmUninstall = (outcome: UninstallOutcome): boolean => {
 	const {plan, after} = outcome;
-	if (after === null || added(plan, after).length > 0) {
+	if (after === null || findRevisionsAddedDuringUninstall(plan, after).length > 0) {
 		return false;
 	}
 
-	const taken = takenRecords(outcome);
-	return plan.keepHistory ? lastRevision(after)?.status === 'uninstalled' : after.revisions.every(({record}) => !taken.has(record.object.name));
+	const deletable = getDeletableRecordNames(outcome);
+	return plan.keepHistory ? getLastRevision(after)?.status === 'uninstalled' : after.revisions.every(({record}) => !deletable.has(record.object.name));
 };
 
 /** Returns the resources for which the user acknowledged that a finalizer may block deletion. */
-const expected = ({reasons}: UninstallPlan): ReadonlySet<string | null> => new Set(reasons.filter(({code, acknowledged}) => code === 'finalizer-may-hang' && acknowledged).map(({object}) => object));
+const getAcknowledgedStuckResources = ({reasons}: UninstallPlan): ReadonlySet<string | null> => new Set(reasons.filter(({code, acknowledged}) => code === 'finalizer-may-hang' && acknowledged).map(({object}) => object));
 
-const unexpected = ({plan, left}: UninstallOutcome): readonly LeftObject[] => {
-	const known = expected(plan);
-	return (left ?? []).filter(({address, deletedAt}) => deletedAt === null || !known.has(address));
+const findUnexpectedLeftovers = ({plan, left: remaining}: UninstallOutcome): readonly RemainingResource[] => {
+	const known = getAcknowledgedStuckResources(plan);
+	return (remaining ?? []).filter(({address, deletedAt}) => deletedAt === null || !known.has(address));
 };
 
-const leftWords = ({address, deletedAt, finalizers}: LeftObject): string => deletedAt === null
+const describeRemainingResource = ({address, deletedAt, finalizers}: RemainingResource): string => deletedAt === null
 	? `${address} still exists and is not being deleted.`
-	: `${address} has been terminating since ${deletedAt}${finalizers.length === 0 ? '.' : `, waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${joinAnd(finalizers)}.`}`;
+	: `${address} has been terminating since ${deletedAt}${finalizers.length === 0 ? '.' : `, waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${joinWithAnd(finalizers)}.`}`;
 
-const most = 10;
+const maxListedLeftovers = 10;
 
-const leftLines = (left: readonly LeftObject[]): readonly string[] => [
-	...left.slice(0, most).map(object => leftWords(object)),
-	...left.length > most ? [`${left.length - most} more resources still exist.`] : [],
+const describeRemainingResources = (remaining: readonly RemainingResource[]): readonly string[] => [
+	...remaining.slice(0, maxListedLeftovers).map(object => describeRemainingResource(object)),
+	...remaining.length > maxListedLeftovers ? [`${remaining.length - maxListedLeftovers} more resources still exist.`] : [],
 ];
 
-const stays = ({objects}: UninstallPlan): readonly string[] => {
+const describeRetainedResources = ({objects}: UninstallPlan): readonly string[] => {
 	const kept = objects.filter(({change, live}) => change === 'keep' && live !== null).map(({address}) => address);
-	return kept.length === 0 ? [] : [`${kept.length === 1 ? 'One resource was kept' : `${kept.length} resources were kept`}: ${kept.slice(0, most).join(', ')}${kept.length > most ? ' …' : ''}.`];
+	return kept.length === 0 ? [] : [`${kept.length === 1 ? 'One resource was kept' : `${kept.length} resources were kept`}: ${kept.slice(0, maxListedLeftovers).join(', ')}${kept.length > maxListedLeftovers ? ' …' : ''}.`];
 };
 
-const backupWords = ({plan, backup, backupId}: UninstallOutcome): readonly string[] => {
+const describeUninstallBackup = ({plan, backup, backupId}: UninstallOutcome): readonly string[] => {
 	if (backup === null) {
 		return [];
 	}
@@ -91,106 +91,106 @@ const backupWords = ({plan, backup, backupId}: UninstallOutcome): readonly strin
 		: `The previous release records are backed up in ${backup}; \`helm-triage undo ${backupId}\` restores them, but not the resources.`];
 };
 
-const goneWords = (gone: number, going: number): string => {
-	if (gone === 0) {
-		return going === 1 ? 'The resource still exists.' : `All ${going} resources still exist.`;
+const describePartialDeletion = (deletedCount: number, plannedCount: number): string => {
+	if (deletedCount === 0) {
+		return plannedCount === 1 ? 'The resource still exists.' : `All ${plannedCount} resources still exist.`;
 	}
 
-	return `${gone} of ${counted(going, 'resource')} ${gone === 1 ? 'was' : 'were'} deleted.`;
+	return `${deletedCount} of ${formatCount(plannedCount, 'resource')} ${deletedCount === 1 ? 'was' : 'were'} deleted.`;
 };
 
-const goodEnd: HelmJudge<UninstallPlan>['goodEnd'] = outcome => {
-	const {plan, after, left, strangers} = outcome;
-	const going = plan.objects.filter(({change}) => change === 'delete').length;
-	const still = left ?? [];
-	const gone = going - still.length;
+const describeUninstallSuccess: HelmResultEvaluator<UninstallPlan>['describeSuccess'] = outcome => {
+	const {plan, after, left: remaining, strangers: concurrentWrites} = outcome;
+	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
+	const leftovers = remaining ?? [];
+	const deletedCount = plannedCount - leftovers.length;
 	return [
 		plan.keepHistory
-			? `${capitalised(words(plan.from))} is uninstalled, and the release history was kept.`
-			: (after === null || lastRevision(after) === null ? `Helm no longer finds any record of ${plan.release.name}.` : `${plan.release.name} was uninstalled.`),
-		...going === 0 ? [] : [still.length === 0 ? `${going === 1 ? 'The resource was' : `All ${going} resources were`} deleted.` : goneWords(gone, going)],
-		...leftLines(still),
-		...still.length === 0 ? [] : ['Helm will not retry; deletion completes when the controller removes its finalizer.'],
-		...stays(plan),
-		...strangers.map(({what}) => what),
-		...backupWords(outcome),
+			? `${capitalizeSentence(formatRevisionOrUnnumbered(plan.from))} is uninstalled, and the release history was kept.`
+			: (after === null || getLastRevision(after) === null ? `Helm no longer finds any record of ${plan.release.name}.` : `${plan.release.name} was uninstalled.`),
+		...plannedCount === 0 ? [] : [leftovers.length === 0 ? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.` : describePartialDeletion(deletedCount, plannedCount)],
+		...describeRemainingResources(leftovers),
+		...leftovers.length === 0 ? [] : ['Helm will not retry; deletion completes when the controller removes its finalizer.'],
+		...describeRetainedResources(plan),
+		...concurrentWrites.map(({what: message}) => message),
+		...describeUninstallBackup(outcome),
 	];
 };
 
-const recordsNow = ({after, plan}: UninstallOutcome): readonly string[] => {
+const describeRecordsAfterUninstall = ({after, plan}: UninstallOutcome): readonly string[] => {
 	if (after === null) {
 		return ['The release records could not be read afterward.'];
 	}
 
-	return after.revisions.length === 0 ? [`The release records of ${plan.release.name} were deleted.`] : stateNow(after);
+	return after.revisions.length === 0 ? [`The release records of ${plan.release.name} were deleted.`] : describeCurrentReleaseState(after);
 };
 
-const whyBad = (outcome: UninstallOutcome): string => {
+const summarizeUninstallFailure = (outcome: UninstallOutcome): string => {
 	const {plan: {release}, exitCode, after} = outcome;
 	if (exitCode === 0) {
-		return after !== null && recordsAreRight(outcome)
-			? `Helm reported uninstalling ${release.name}, but ${counted(unexpected(outcome).length, 'resource')} still ${unexpected(outcome).length === 1 ? 'exists' : 'exist'}.`
+		return after !== null && recordsConfirmUninstall(outcome)
+			? `Helm reported uninstalling ${release.name}, but ${formatCount(findUnexpectedLeftovers(outcome).length, 'resource')} still ${findUnexpectedLeftovers(outcome).length === 1 ? 'exists' : 'exist'}.`
 			: `Helm reported uninstalling ${release.name}, but the release records do not confirm it.`;
 	}
 
-	return `The uninstall of ${release.name} failed: ${howHelmEnded(outcome)}`;
+	return `The uninstall of ${release.name} failed: ${describeHelmExit(outcome)}`;
 };
 
 /**
  * Whether Helm succeeded but never deleted a planned resource. Nothing prevents a new revision from appearing between
  * our last check and Helm's read.
  */
-const takenAnother = ({exitCode, left, plan}: UninstallOutcome): boolean => exitCode === 0 && !plan.keepHistory && (left ?? []).some(({deletedAt}) => deletedAt === null);
+const mayHaveUninstalledNewerRevision = ({exitCode, left: remaining, plan}: UninstallOutcome): boolean => exitCode === 0 && !plan.keepHistory && (remaining ?? []).some(({deletedAt}) => deletedAt === null);
 
-const badEnd: HelmJudge<UninstallPlan>['badEnd'] = outcome => {
-	const {left, strangers, plan, exitCode, output} = outcome;
-	const cause = exitCode === 0 ? null : timeoutCause(plan.policy, output.lines.join('\n'));
-	const going = plan.objects.filter(({change}) => change === 'delete').length;
+const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFailure'] = outcome => {
+	const {left: remaining, strangers: concurrentWrites, plan, exitCode, output} = outcome;
+	const cause = exitCode === 0 ? null : describeExpiredTimeout(plan.policy, output.lines.join('\n'));
+	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	return [
-		whyBad(outcome),
+		summarizeUninstallFailure(outcome),
 		...cause === null ? [] : [cause],
-		...recordsNow(outcome),
-		...left === null || going === 0 ? [] : [left.length === 0 ? `${going === 1 ? 'The resource was' : `All ${going} resources were`} deleted.` : `${left.length} of ${counted(going, 'resource')} still ${left.length === 1 ? 'exists' : 'exist'}.`],
-		...leftLines((left ?? []).filter(({deletedAt}) => deletedAt !== null || outcome.exitCode === 0)),
-		...takenAnother(outcome) ? ['Helm uninstalls the latest revision. Another client may have created one after this plan was made; if so, its record was deleted too.'] : [],
-		...strangers.map(({what}) => what),
+		...describeRecordsAfterUninstall(outcome),
+		...remaining === null || plannedCount === 0 ? [] : [remaining.length === 0 ? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.` : `${remaining.length} of ${formatCount(plannedCount, 'resource')} still ${remaining.length === 1 ? 'exists' : 'exist'}.`],
+		...describeRemainingResources((remaining ?? []).filter(({deletedAt}) => deletedAt !== null || outcome.exitCode === 0)),
+		...mayHaveUninstalledNewerRevision(outcome) ? ['Helm uninstalls the latest revision. Another client may have created one after this plan was made; if so, its record was deleted too.'] : [],
+		...concurrentWrites.map(({what: message}) => message),
 	].join('\n');
 };
 
-const wayOn = ({after, left}: UninstallOutcome, name: string): string => {
-	const judge = `\`helm-triage triage ${name}\``;
+const suggestUninstallNextStep = ({after, left: remaining}: UninstallOutcome, name: string): string => {
+	const triageCommand = `\`helm-triage triage ${name}\``;
 	if (after === null) {
-		return `Run ${judge} for next steps once the release records are readable.`;
+		return `Run ${triageCommand} for next steps once the release records are readable.`;
 	}
 
-	const last = lastRevision(after);
+	const last = getLastRevision(after);
 	if (last === null) {
-		return left?.length === 0
+		return remaining?.length === 0
 			? 'The release was removed; only the step named in the error did not complete.'
-			: `Helm will not retry. Run ${judge} to see what blocks deletion of the remaining resources.`;
+			: `Helm will not retry. Run ${triageCommand} to see what blocks deletion of the remaining resources.`;
 	}
 
 	return last.status === 'uninstalling'
 		? `Fix the cause and run \`helm-triage uninstall ${name}\` to continue. If no resources are missing, \`helm-triage uninstall ${name} --bring-back\` cancels the uninstall.`
-		: `Run ${judge} for next steps.`;
+		: `Run ${triageCommand} for next steps.`;
 };
 
-const afterBadEnd: HelmJudge<UninstallPlan>['afterBadEnd'] = outcome => {
+const formatUninstallFailureHint: HelmResultEvaluator<UninstallPlan>['failureHint'] = outcome => {
 	const {plan: {release, cluster}} = outcome;
-	return [wayOn(outcome, `${release.namespace ?? cluster.namespace}/${release.name}`), ...backupWords(outcome)].join(' ');
+	return [suggestUninstallNextStep(outcome, `${release.namespace ?? cluster.namespace}/${release.name}`), ...describeUninstallBackup(outcome)].join(' ');
 };
 
 /** An uninstall succeeded if its records and resources were removed and no other client wrote to the release. */
-export const uninstallJudge: HelmJudge<UninstallPlan> = {
-	atFirstWrite,
-	afterwards: (plan, before, after) => ({revision: null, strangers: [...added(plan, after), ...rewritten(before, after)]}),
-	hasSucceeded: outcome => recordsAreRight(outcome) && unexpected(outcome).length === 0,
-	alive: ({before, after}) => after === null ? [] : rewritten(before, after),
-	goodEnd,
-	badEnd,
-	afterBadEnd,
+export const uninstallEvaluator: HelmResultEvaluator<UninstallPlan> = {
+	atFirstWrite: findWritesBeforeUninstall,
+	afterwards: (plan, before, after) => ({revision: null, strangers: [...findRevisionsAddedDuringUninstall(plan, after), ...findStatusChangesDuringUninstall(before, after)]}),
+	hasSucceeded: outcome => recordsConfirmUninstall(outcome) && findUnexpectedLeftovers(outcome).length === 0,
+	alive: ({before, after}) => after === null ? [] : findStatusChangesDuringUninstall(before, after),
+	describeSuccess: describeUninstallSuccess,
+	describeFailure: describeUninstallFailure,
+	failureHint: formatUninstallFailureHint,
 	wasDone: ({release}) => `${release.name} was uninstalled`,
 };
 
 /** Skips terminating resources for which the user acknowledged that a finalizer may block deletion. */
-export const isAwaited = (plan: UninstallPlan, {address, deletedAt}: LeftObject): boolean => deletedAt === null || !expected(plan).has(address);
+export const shouldWaitForDeletion = (plan: UninstallPlan, {address, deletedAt}: RemainingResource): boolean => deletedAt === null || !getAcknowledgedStuckResources(plan).has(address);

@@ -1,35 +1,35 @@
-import {objectsAt, specOf} from '../../health/read.ts';
-import {addressOf} from '../../manifest/address.ts';
+import {getObjectList, getSpec} from '../../health/read.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import {filledTextAt, isApiObject, objectAt, textAt} from '../../object/api-value.ts';
+import {getNonEmptyStringField, isApiObject, getObjectField, getStringField} from '../../object/api-value.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {MadeClaim} from './facts.ts';
+import type {StatefulSetPvc} from './facts.ts';
 
 /**
  * Finds a StatefulSet's PVCs by the controller's naming scheme, `TEMPLATE-NAME-ORDINAL`. They outlive the StatefulSet
  * unless `whenDeleted` is `Delete`.
  */
-export const madeClaims = ({address, namespace, name}: Pick<ManifestObject, 'address' | 'namespace' | 'name'>, live: JsonValue, claims: readonly JsonValue[]): readonly MadeClaim[] => {
+export const findStatefulSetPvcs = ({address, namespace, name}: Pick<ManifestObject, 'address' | 'namespace' | 'name'>, live: JsonValue, pvcs: readonly JsonValue[]): readonly StatefulSetPvc[] => {
 	if (!isApiObject(live)) {
 		return [];
 	}
 
-	const spec = specOf(live);
-	const prefixes = objectsAt(spec, 'volumeClaimTemplates').flatMap(template => {
-		const own = filledTextAt(objectAt(template, 'metadata'), 'name');
-		return own === null ? [] : [`${own}-${name}-`];
+	const spec = getSpec(live);
+	const prefixes = getObjectList(spec, 'volumeClaimTemplates').flatMap(template => {
+		const claimName = getNonEmptyStringField(getObjectField(template, 'metadata'), 'name');
+		return claimName === null ? [] : [`${claimName}-${name}-`];
 	});
-	const deleted = textAt(objectAt(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenDeleted') === 'Delete';
-	return claims.flatMap(claim => {
-		const own = isApiObject(claim) ? filledTextAt(objectAt(claim, 'metadata'), 'name') : null;
-		return own !== null && prefixes.some(prefix => own.startsWith(prefix) && /^\d+$/v.test(own.slice(prefix.length)))
+	const deleted = getStringField(getObjectField(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenDeleted') === 'Delete';
+	return pvcs.flatMap(pvc => {
+		const claimName = isApiObject(pvc) ? getNonEmptyStringField(getObjectField(pvc, 'metadata'), 'name') : null;
+		return claimName !== null && prefixes.some(prefix => claimName.startsWith(prefix) && /^\d+$/v.test(claimName.slice(prefix.length)))
 			? [{
-				address: addressOf({
+				address: formatResourceAddress({
 					apiVersion: 'v1',
 					kind: 'PersistentVolumeClaim',
 					namespace,
-					name: own,
-				}), maker: address, deleted,
+					name: claimName,
+				}), statefulSet: address, deleted,
 			}]
 			: [];
 	});

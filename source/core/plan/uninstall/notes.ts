@@ -1,17 +1,17 @@
-import {joinAnd} from '../../ledger/words.ts';
-import {policyNotes} from '../../policy/notes.ts';
-import {counted} from '../../text/plural.ts';
-import {clientDeadNotes, clusterNotes, resumeNotes} from '../shared-notes.ts';
+import {joinWithAnd} from '../../ledger/words.ts';
+import {buildPolicyNotes} from '../../policy/notes.ts';
+import {formatCount} from '../../text/plural.ts';
+import {buildClientDeadNotes, buildClusterIdentityNotes, buildResumeNotes} from '../shared-notes.ts';
 import type {PlannedObject} from '../types.ts';
-import {onlyRecordsLeft, type UninstallFacts} from './facts.ts';
-import {isUninstallHook, placedHooks, runningHooks} from './hooks.ts';
-import {handledNotes} from './stops/finalizers.ts';
+import {isAlreadyUninstalled, type UninstallFacts} from './facts.ts';
+import {isUninstallHook, resolveHookResources, listUninstallHooks} from './hooks.ts';
+import {describeHandledFinalizers} from './stops/finalizers.ts';
 
-const list = (items: readonly string[]): string => items.length <= 4 ? joinAnd(items) : `${items.slice(0, 4).join(', ')} and ${items.length - 4} more`;
+const formatTruncatedList = (items: readonly string[]): string => items.length <= 4 ? joinWithAnd(items) : `${items.slice(0, 4).join(', ')} and ${items.length - 4} more`;
 
 /** Explains how to recover the release, which depends on `--keep-history`. */
-const historyNote = (facts: UninstallFacts): string => {
-	if (onlyRecordsLeft(facts)) {
+const describeHistoryRetention = (facts: UninstallFacts): string => {
+	if (isAlreadyUninstalled(facts)) {
 		return 'The release is already uninstalled. Only its records are deleted; no resources are deleted and no hooks run.';
 	}
 
@@ -23,9 +23,9 @@ const historyNote = (facts: UninstallFacts): string => {
 };
 
 /** Hook resources are not part of the manifest, so only their delete policies remove them. */
-const hookNote = (facts: UninstallFacts): readonly string[] => {
-	const running = new Set(runningHooks(facts).map(({hook}) => hook));
-	const stays = placedHooks(facts).flatMap(({hook, objects}) => objects.map(({address}) => address).filter(address => {
+const describeRemainingHooks = (facts: UninstallFacts): readonly string[] => {
+	const running = new Set(listUninstallHooks(facts).map(({hook}) => hook));
+	const remaining = resolveHookResources(facts).flatMap(({hook, objects}) => objects.map(({address}) => address).filter(address => {
 		if (running.has(hook)) {
 			return !hook.deletePolicies.includes('hook-succeeded');
 		}
@@ -33,42 +33,42 @@ const hookNote = (facts: UninstallFacts): readonly string[] => {
 		const found = facts.live.get(address);
 		return found?.known === true && found.value !== null;
 	}));
-	return stays.length === 0 || onlyRecordsLeft(facts) ? [] : [`${stays.length === 1 ? 'One hook resource remains' : `${stays.length} hook resources remain`}: ${list([...new Set(stays)])}.`];
+	return remaining.length === 0 || isAlreadyUninstalled(facts) ? [] : [`${remaining.length === 1 ? 'One hook resource remains' : `${remaining.length} hook resources remain`}: ${formatTruncatedList([...new Set(remaining)])}.`];
 };
 
-const skippedHooks = (facts: UninstallFacts): readonly string[] => {
-	const names = placedHooks(facts).filter(({hook}) => isUninstallHook(hook)).map(({hook}) => `${hook.kind}/${hook.name}`);
-	return facts.policy.noHooks.value && names.length > 0 && !onlyRecordsLeft(facts) ? [`Skipped by --no-hooks: ${list([...new Set(names)])}. Any backup or cleanup that ${names.length === 1 ? 'it performs' : 'they perform'} will not happen.`] : [];
+const describeSkippedHooks = (facts: UninstallFacts): readonly string[] => {
+	const names = resolveHookResources(facts).filter(({hook}) => isUninstallHook(hook)).map(({hook}) => `${hook.kind}/${hook.name}`);
+	return facts.policy.noHooks.value && names.length > 0 && !isAlreadyUninstalled(facts) ? [`Skipped by --no-hooks: ${formatTruncatedList([...new Set(names)])}. Any backup or cleanup that ${names.length === 1 ? 'it performs' : 'they perform'} will not happen.`] : [];
 };
 
-const crdNote = ({crds}: UninstallFacts): readonly string[] => crds.length === 0 ? [] : [`CRDs from the chart's crds/ directory remain, with all their custom resources: ${list(crds)}.`];
+const describeRemainingCrds = ({crds}: UninstallFacts): readonly string[] => crds.length === 0 ? [] : [`CRDs from the chart's crds/ directory remain, with all their custom resources: ${formatTruncatedList(crds)}.`];
 
-const claimNote = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => {
-	const going = new Set(objects.filter(({change}) => change === 'delete').map(({address}) => address));
-	const makers = objects.filter(({kind, change}) => kind === 'StatefulSet' && change === 'delete');
-	if (!facts.madeClaims.known) {
-		return makers.length === 0 ? [] : [`Could not list the PVCs created by ${list(makers.map(({address}) => address))}. They are retained by default.`];
+const describeRemainingPvcs = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => {
+	const deletedAddresses = new Set(objects.filter(({change}) => change === 'delete').map(({address}) => address));
+	const statefulSets = objects.filter(({kind, change}) => kind === 'StatefulSet' && change === 'delete');
+	if (!facts.statefulSetPvcs.known) {
+		return statefulSets.length === 0 ? [] : [`Could not list the PVCs created by ${formatTruncatedList(statefulSets.map(({address}) => address))}. They are retained by default.`];
 	}
 
-	const stays = facts.madeClaims.value.filter(({deleted, maker}) => !deleted && going.has(maker)).map(({address}) => address);
-	return stays.length === 0 ? [] : [`${counted(stays.length, 'PVC')} from StatefulSet volumeClaimTemplates ${stays.length === 1 ? 'remains with its' : 'remain with their'} data: ${list(stays)}.`];
+	const remaining = facts.statefulSetPvcs.value.filter(({deleted, statefulSet}) => !deleted && deletedAddresses.has(statefulSet)).map(({address}) => address);
+	return remaining.length === 0 ? [] : [`${formatCount(remaining.length, 'PVC')} from StatefulSet volumeClaimTemplates ${remaining.length === 1 ? 'remains with its' : 'remain with their'} data: ${formatTruncatedList(remaining)}.`];
 };
 
-const liveKeepNote = (objects: readonly PlannedObject[], isKept: (object: PlannedObject) => boolean): readonly string[] => {
-	const deceived = objects.filter(object => object.change === 'delete' && isKept(object)).map(({address}) => address);
-	return deceived.length === 0 ? [] : [`An uninstall ignores helm.sh/resource-policy=keep on live resources, so ${list(deceived)} will still be deleted.`];
+const describeIgnoredKeepPolicy = (objects: readonly PlannedObject[], isKept: (object: PlannedObject) => boolean): readonly string[] => {
+	const annotatedAddresses = objects.filter(object => object.change === 'delete' && isKept(object)).map(({address}) => address);
+	return annotatedAddresses.length === 0 ? [] : [`An uninstall ignores helm.sh/resource-policy=keep on live resources, so ${formatTruncatedList(annotatedAddresses)} will still be deleted.`];
 };
 
-const unreadableRecords = ({history, keepHistory}: UninstallFacts): readonly string[] => {
-	const left = history.revisions.filter(({record}) => record.decoded?.ok === false).map(({record}) => record.object.name);
-	return left.length === 0 || keepHistory ? [] : [`Helm cannot read ${list(left)} and leaves ${left.length === 1 ? 'it' : 'them'} behind. The release name stays in use until ${left.length === 1 ? 'it is' : 'they are'} deleted.`];
+const describeUnreadableRecords = ({history, keepHistory}: UninstallFacts): readonly string[] => {
+	const recordNames = history.revisions.filter(({record}) => record.decoded?.ok === false).map(({record}) => record.object.name);
+	return recordNames.length === 0 || keepHistory ? [] : [`Helm cannot read ${formatTruncatedList(recordNames)} and leaves ${recordNames.length === 1 ? 'it' : 'them'} behind. The release name stays in use until ${recordNames.length === 1 ? 'it is' : 'they are'} deleted.`];
 };
 
-const waitNote = ({policy}: UninstallFacts): readonly string[] => policy.wait.value === 'hookOnly'
+const describeWaitBehavior = ({policy}: UninstallFacts): readonly string[] => policy.wait.value === 'hookOnly'
 	? []
 	: ['Helm waits until all resources are deleted. On timeout it fails but still deletes the release records.'];
 
-const neverDeployed = ({history}: UninstallFacts): readonly string[] => {
+const describeOrphanedResources = ({history}: UninstallFacts): readonly string[] => {
 	const last = history.revisions.find(({revision}) => revision === history.believed.last);
 	const {deployed} = history.believed;
 	return last !== undefined && deployed !== null && deployed !== last.revision && last.status !== 'uninstalling'
@@ -76,19 +76,19 @@ const neverDeployed = ({history}: UninstallFacts): readonly string[] => {
 		: [];
 };
 
-export const uninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObject[], isKept: (object: PlannedObject) => boolean): readonly string[] => [
-	historyNote(facts),
-	...neverDeployed(facts),
-	...crdNote(facts),
-	...claimNote(facts, objects),
-	...liveKeepNote(objects, isKept),
-	...handledNotes(facts, objects),
-	...hookNote(facts),
-	...skippedHooks(facts),
-	...waitNote(facts),
-	...policyNotes('uninstall', {...facts, release: facts.history.release}),
-	...unreadableRecords(facts),
-	...clientDeadNotes(facts),
-	...clusterNotes(facts),
-	...resumeNotes(facts.owners),
+export const buildUninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObject[], isKept: (object: PlannedObject) => boolean): readonly string[] => [
+	describeHistoryRetention(facts),
+	...describeOrphanedResources(facts),
+	...describeRemainingCrds(facts),
+	...describeRemainingPvcs(facts, objects),
+	...describeIgnoredKeepPolicy(objects, isKept),
+	...describeHandledFinalizers(facts, objects),
+	...describeRemainingHooks(facts),
+	...describeSkippedHooks(facts),
+	...describeWaitBehavior(facts),
+	...buildPolicyNotes('uninstall', {...facts, release: facts.history.release}),
+	...describeUnreadableRecords(facts),
+	...buildClientDeadNotes(facts),
+	...buildClusterIdentityNotes(facts),
+	...buildResumeNotes(facts.owners),
 ];

@@ -1,22 +1,22 @@
-import {uninstallCommand} from '../../command/command.ts';
-import {joinAnd} from '../../ledger/words.ts';
-import {policyValues} from '../../policy/policy.ts';
-import {counted} from '../../text/plural.ts';
-import {backupOfAll, checkStep, watchStep} from '../shared-steps.ts';
+import {buildHelmUninstallCommand} from '../../command/command.ts';
+import {joinWithAnd} from '../../ledger/words.ts';
+import {getPolicyValues} from '../../policy/policy.ts';
+import {formatCount} from '../../text/plural.ts';
+import {createHistoryBackupStep, createCheckStep, watchStep} from '../shared-steps.ts';
 import type {PlannedObject, PlanStep} from '../types.ts';
-import {onlyRecordsLeft, takenLast, whyNoUninstall, type UninstallFacts} from './facts.ts';
+import {isAlreadyUninstalled, getRevisionToUninstall, validateUninstallArguments, type UninstallFacts} from './facts.ts';
 
-const effectOf = (facts: UninstallFacts, objects: readonly PlannedObject[], hooks: number): string => {
-	const going = objects.filter(({change}) => change === 'delete').length;
-	const records = facts.history.revisions.filter(({record}) => record.decoded?.ok !== false).length;
-	return joinAnd([
-		...onlyRecordsLeft(facts) ? [] : [going === 0 ? 'deletes no resources' : `deletes ${counted(going, 'resource')}`],
-		...hooks === 0 ? [] : [`runs ${counted(hooks, 'hook')}`],
-		facts.keepHistory ? `marks revision ${takenLast(facts)?.revision ?? '?'} uninstalled` : `deletes ${records === 1 ? 'the release record' : `all ${records} release records`}`,
+const describeUninstallEffect = (facts: UninstallFacts, objects: readonly PlannedObject[], hookCount: number): string => {
+	const deletedCount = objects.filter(({change}) => change === 'delete').length;
+	const recordCount = facts.history.revisions.filter(({record}) => record.decoded?.ok !== false).length;
+	return joinWithAnd([
+		...isAlreadyUninstalled(facts) ? [] : [deletedCount === 0 ? 'deletes no resources' : `deletes ${formatCount(deletedCount, 'resource')}`],
+		...hookCount === 0 ? [] : [`runs ${formatCount(hookCount, 'hook')}`],
+		facts.keepHistory ? `marks revision ${getRevisionToUninstall(facts)?.revision ?? '?'} uninstalled` : `deletes ${recordCount === 1 ? 'the release record' : `all ${recordCount} release records`}`,
 	]);
 };
 
-const reverseOf = ({keepHistory, history}: UninstallFacts): string => {
+const describeUninstallRecovery = ({keepHistory, history}: UninstallFacts): string => {
 	const to = history.believed.last ?? '?';
 	return keepHistory
 		? `roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`
@@ -27,31 +27,31 @@ const reverseOf = ({keepHistory, history}: UninstallFacts): string => {
  * Helm waits for deletion only on request, because on timeout it fails but still deletes the release records (verified
  * on Helm 3.22.0 and 4.3.1). The final step checks the resources instead.
  */
-export const uninstallSteps = (facts: UninstallFacts, objects: readonly PlannedObject[], hooks: number): readonly PlanStep[] => {
+export const buildUninstallSteps = (facts: UninstallFacts, objects: readonly PlannedObject[], hookCount: number): readonly PlanStep[] => {
 	const {history, helm, cluster, helmFlags, policy, keepHistory} = facts;
-	const going = objects.filter(({change}) => change === 'delete').length;
+	const deletedCount = objects.filter(({change}) => change === 'delete').length;
 	return [
-		backupOfAll(history),
+		createHistoryBackupStep(history),
 		{
 			id: 'run',
-			title: onlyRecordsLeft(facts) ? `delete the release records of ${history.release.name}` : `uninstall ${history.release.name}`,
-			command: whyNoUninstall(facts) === null
-				? uninstallCommand({
+			title: isAlreadyUninstalled(facts) ? `delete the release records of ${history.release.name}` : `uninstall ${history.release.name}`,
+			command: validateUninstallArguments(facts) === null
+				? buildHelmUninstallCommand({
 					helm,
 					release: history.release.name,
 					namespace: cluster.namespace,
 					context: cluster.context,
 					flags: helmFlags,
-					policy: policyValues(policy),
+					policy: getPolicyValues(policy),
 					keepHistory,
 				})
 				: null,
 			patch: null,
-			effect: `Helm ${effectOf(facts, objects, hooks)}`,
+			effect: `Helm ${describeUninstallEffect(facts, objects, hookCount)}`,
 			precondition: `the cluster and release records are unchanged since planning, and revision ${history.believed.last ?? '?'} is the latest`,
-			reverse: reverseOf(facts),
+			reverse: describeUninstallRecovery(facts),
 		},
-		checkStep(`check that ${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}${going === 0 ? '' : ` and ${going === 1 ? 'the resource is' : `all ${going} resources are`} gone`}`, 'Helm has exited'),
+		createCheckStep(`check that ${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}${deletedCount === 0 ? '' : ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`}`, 'Helm has exited'),
 		...facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep],
 	];
 };

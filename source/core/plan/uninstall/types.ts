@@ -14,8 +14,8 @@ export type UninstallPlan = Plan & {
 export type UninstallOutcome = HelmOutcome<UninstallPlan>;
 
 /** A plan that cancels an interrupted uninstall by editing the latest release record. */
-export type BringBackPlan = Plan & {readonly action: 'uninstall'; readonly to: null; readonly policy: null};
+export type CancelUninstallPlan = Plan & {readonly action: 'uninstall'; readonly to: null; readonly policy: null};
 
-export const isBringBack = (plan: Plan): plan is BringBackPlan => plan.action === 'uninstall' && plan.policy === null;
+export const isCancelUninstallPlan = (plan: Plan): plan is CancelUninstallPlan => plan.action === 'uninstall' && plan.policy === null;
 
-export const isUninstall = (plan: Plan): plan is UninstallPlan => plan.action === 'uninstall' && plan.policy !== null;
+export const isUninstallPlan = (plan: Plan): plan is UninstallPlan => plan.action === 'uninstall' && plan.policy !== null;

@@ -1,23 +1,23 @@
-import {isKeptLive} from '../../object/resource-policy.ts';
-import {hookWords} from '../hooks.ts';
-import {planFrame} from '../plan-frame.ts';
-import {toReason} from '../stops/stop.ts';
+import {hasLiveKeepPolicy} from '../../object/resource-policy.ts';
+import {formatHookLabel} from '../hooks.ts';
+import {buildBasePlan} from '../plan-frame.ts';
+import {toPlanBlocker} from '../stops/stop.ts';
 import type {UninstallFacts} from './facts.ts';
-import {runningHooks} from './hooks.ts';
-import {uninstallNotes} from './notes.ts';
-import {uninstalledObjects} from './objects.ts';
-import {uninstallSteps} from './steps.ts';
-import {uninstallStops} from './stops/find-stops.ts';
+import {listUninstallHooks} from './hooks.ts';
+import {buildUninstallNotes} from './notes.ts';
+import {planUninstallResources} from './objects.ts';
+import {buildUninstallSteps} from './steps.ts';
+import {findUninstallBlockers} from './stops/find-stops.ts';
 import type {UninstallPlan} from './types.ts';
 
-export const uninstallPlan = (facts: UninstallFacts): UninstallPlan => {
+export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 	const {history, acknowledge, policy, keepHistory} = facts;
-	const objects = uninstalledObjects(facts);
-	const hooks = runningHooks(facts).map(({event, hook}) => hookWords(event, hook));
+	const objects = planUninstallResources(facts);
+	const hooks = listUninstallHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));
 	return {
-		...planFrame('uninstall', history.release, facts, {
-			reasons: uninstallStops(facts, objects).map(stop => toReason(stop, acknowledge)),
-			steps: uninstallSteps(facts, objects, hooks.length),
+		...buildBasePlan('uninstall', history.release, facts, {
+			reasons: findUninstallBlockers(facts, objects).map(blocker => toPlanBlocker(blocker, acknowledge)),
+			steps: buildUninstallSteps(facts, objects, hooks.length),
 			objects,
 		}),
 		from: history.believed.last,
@@ -28,6 +28,6 @@ export const uninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 		images: [],
 		policy,
 		keepHistory,
-		notes: uninstallNotes(facts, objects, ({live}) => isKeptLive(live)),
+		notes: buildUninstallNotes(facts, objects, ({live}) => hasLiveKeepPolicy(live)),
 	};
 };

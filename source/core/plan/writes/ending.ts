@@ -1,17 +1,17 @@
 import type {History} from '../../ledger/types.ts';
-import {pointerOf, valueAtPointer} from '../../object/json-patch.ts';
-import {liveObjectOf} from '../../object/live-object.ts';
-import {leavingOf} from '../../ownership/owner-of.ts';
+import {toJsonPointer, resolveJsonPointer} from '../../object/json-patch.ts';
+import {parseLiveObjectMetadata} from '../../object/live-object.ts';
+import {getPendingDeletion} from '../../ownership/owner-of.ts';
 import type {JsonValue} from '../../record/types.ts';
-import {stateNow} from '../ending.ts';
+import {describeCurrentReleaseState} from '../ending.ts';
 import type {ObjectPatch, Plan, RecordPatch} from '../types.ts';
-import {standingIn} from './object-patch.ts';
+import {getPatchState} from './object-patch.ts';
 import type {WriteOutcome} from './outcome.ts';
-import {recordAddress} from './record-address.ts';
-import {changesIn} from './record-patch.ts';
+import {formatRecordAddress} from './record-address.ts';
+import {splitRecordChanges} from './record-patch.ts';
 
-const isRecordWritten = (patch: RecordPatch, history: History): boolean => {
-	const found = history.revisions.find(({record}) => recordAddress(record.object) === patch.object);
+const isRecordPatchApplied = (patch: RecordPatch, history: History): boolean => {
+	const found = history.revisions.find(({record}) => formatRecordAddress(record.object) === patch.object);
 	if (patch.operation === 'delete') {
 		return found === undefined;
 	}
@@ -21,10 +21,10 @@ const isRecordWritten = (patch: RecordPatch, history: History): boolean => {
 	}
 
 	const release = found?.record.decoded?.release ?? null;
-	const {body, labels} = changesIn(patch);
+	const {body, labels} = splitRecordChanges(patch);
 	const json = release === null ? null : JSON.parse(release.json) as JsonValue;
 	return found !== undefined
-		&& body.every(({path, value}) => (valueAtPointer(json, pointerOf(path))?.value ?? null) === value)
+		&& body.every(({path, value}) => (resolveJsonPointer(json, toJsonPointer(path))?.value ?? null) === value)
 		&& Object.entries(labels).every(([key, value]) => found.record.object.labels[key] === value);
 };
 
@@ -32,46 +32,46 @@ const isRecordWritten = (patch: RecordPatch, history: History): boolean => {
  * A terminating resource counts as deleted, since only finalizers keep it. A missing resource counts as patched if the
  * patch removed finalizers, which can delete it immediately.
  */
-const isObjectWritten = (patch: ObjectPatch, now: JsonValue): boolean => patch.operation === 'delete'
-	? liveObjectOf(now)?.uid !== patch.target.uid || leavingOf(now) !== null
-	: (now === null ? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers') : standingIn(now, patch) === 'as-written');
+const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean => patch.operation === 'delete'
+	? parseLiveObjectMetadata(current)?.uid !== patch.target.uid || getPendingDeletion(current) !== null
+	: (current === null ? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers') : getPatchState(current, patch) === 'as-written');
 
 /** Returns the addresses of records and resources that do not show the planned change when read back. */
-export const missingWrites = ({plan, after, targetsAfter}: WriteOutcome): readonly string[] => {
+export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): readonly string[] => {
 	const patches = plan.steps.flatMap(({patch}) => patch === null ? [] : [patch]);
 	// Only the last write to each resource is verified.
 	const last = new Map(patches.map(patch => [patch.object, patch])).values().toArray();
 	return last.filter(patch => patch.subject === 'record'
-		? after !== null && !isRecordWritten(patch, after)
-		: targetsAfter !== null && !isObjectWritten(patch, targetsAfter.get(patch.object) ?? null)).map(({object}) => object);
+		? after !== null && !isRecordPatchApplied(patch, after)
+		: targetsAfter !== null && !isResourcePatchApplied(patch, targetsAfter.get(patch.object) ?? null)).map(({object}) => object);
 };
 
-const subjectsOf = ({steps}: Plan): string => {
+const describeWriteTargets = ({steps}: Plan): string => {
 	const subjects = new Set(steps.flatMap(({patch}) => patch === null ? [] : [patch.subject]));
 	return subjects.has('object') ? (subjects.has('record') ? 'release records and resources' : 'resources') : 'release records';
 };
 
-const writesRecords = ({steps}: Plan): boolean => steps.some(({patch}) => patch?.subject === 'record');
+const hasRecordWrites = ({steps}: Plan): boolean => steps.some(({patch}) => patch?.subject === 'record');
 
-const waiting = ({plan, targetsAfter}: WriteOutcome): readonly string[] => plan.steps.flatMap(({patch}) => {
-	const now = patch?.subject === 'object' && patch.operation === 'delete' ? targetsAfter?.get(patch.object) ?? null : null;
-	const leaving = now === null ? null : leavingOf(now);
-	return leaving === null ? [] : [`${patch!.object} is terminating${leaving.finalizers.length === 0 ? '' : ` and remains until ${leaving.finalizers.join(' and ')} ${leaving.finalizers.length === 1 ? 'is' : 'are'} removed`}.`];
+const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): readonly string[] => plan.steps.flatMap(({patch}) => {
+	const current = patch?.subject === 'object' && patch.operation === 'delete' ? targetsAfter?.get(patch.object) ?? null : null;
+	const deletion = current === null ? null : getPendingDeletion(current);
+	return deletion === null ? [] : [`${patch!.object} is terminating${deletion.finalizers.length === 0 ? '' : ` and remains until ${deletion.finalizers.join(' and ')} ${deletion.finalizers.length === 1 ? 'is' : 'are'} removed`}.`];
 });
 
-export const writesDone = (outcome: WriteOutcome): readonly string[] => {
-	const {plan, after, targetsAfter, strangers, backup, backupId} = outcome;
+export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[] => {
+	const {plan, after, targetsAfter, strangers: concurrentWrites, backup, backupId} = outcome;
 	return [
-		...after === null ? ['The release records could not be read afterward.'] : (writesRecords(plan) ? stateNow(after) : []),
+		...after === null ? ['The release records could not be read afterward.'] : (hasRecordWrites(plan) ? describeCurrentReleaseState(after) : []),
 		...targetsAfter === null ? ['The resources could not be read afterward.'] : [],
-		...waiting(outcome),
-		...strangers.map(({what}) => what),
-		...backup === null || backupId === null ? [] : [`The original ${subjectsOf(plan)} are backed up in ${backup}. \`helm-triage undo ${backupId}\` restores them unless the release has changed since.`],
+		...describeTerminatingResources(outcome),
+		...concurrentWrites.map(({what}) => what),
+		...backup === null || backupId === null ? [] : [`The original ${describeWriteTargets(plan)} are backed up in ${backup}. \`helm-triage undo ${backupId}\` restores them unless the release has changed since.`],
 	];
 };
 
-export const writesStopped = ({plan, written, backup, backupId, after}: WriteOutcome): readonly string[] => [
-	written.length === 0 ? `No ${writesRecords(plan) ? 'release record' : 'resource'} was changed.` : `Completed steps: ${written.join('; ')}.`,
-	...after === null || !writesRecords(plan) ? [] : stateNow(after),
-	...backup === null || backupId === null || written.length === 0 ? [] : [`The original ${subjectsOf(plan)} are backed up in ${backup}. \`helm-triage undo ${backupId}\` reverts the completed steps.`],
+export const describeInterruptedWrites = ({plan, written, backup, backupId, after}: WriteOutcome): readonly string[] => [
+	written.length === 0 ? `No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.` : `Completed steps: ${written.join('; ')}.`,
+	...after === null || !hasRecordWrites(plan) ? [] : describeCurrentReleaseState(after),
+	...backup === null || backupId === null || written.length === 0 ? [] : [`The original ${describeWriteTargets(plan)} are backed up in ${backup}. \`helm-triage undo ${backupId}\` reverts the completed steps.`],
 ];

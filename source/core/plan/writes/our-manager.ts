@@ -1,2 +1,2 @@
 /** Identifies helm-triage's writes in `managedFields` and in the release history. */
-export const ourManager = 'helm-triage';
+export const triageFieldManager = 'helm-triage';

@@ -1,6 +1,6 @@
 import type {History} from '../../ledger/types.ts';
 import type {JsonValue} from '../../record/types.ts';
-import type {Stranger} from '../outcome.ts';
+import type {ConcurrentWrite} from '../outcome.ts';
 import type {Plan} from '../types.ts';
 
 /** The phases of a plan that writes directly to the Kubernetes API, in order. */
@@ -27,7 +27,7 @@ export type WriteOutcome = {
 	/** The target resources after the writes. Null until then, or if they could not be read. */
 	readonly targetsAfter: ReadonlyMap<string, JsonValue> | null;
 	/** Concurrent writes by other clients since the preview. */
-	readonly strangers: readonly Stranger[];
+	readonly strangers: readonly ConcurrentWrite[];
 	/** Progress, in seconds, of watching the release records for late writes. Null if no watch is needed. */
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
 	/** The resulting state, one sentence per item. */

@@ -1,8 +1,8 @@
-import {planFrame, type PlanSetting} from '../plan-frame.ts';
-import {toReason, type Stop} from '../stops/stop.ts';
+import {buildBasePlan, type PlanContext} from '../plan-frame.ts';
+import {toPlanBlocker, type Blocker} from '../stops/stop.ts';
 import type {Plan, PlanAction, PlannedObject, PlanStep} from '../types.ts';
 
-export type WriteSetting = PlanSetting & {
+export type WritePlanContext = PlanContext & {
 	/** Blocker codes that the user has acknowledged. */
 	readonly acknowledge: readonly string[];
 };
@@ -11,16 +11,16 @@ export type WriteSetting = PlanSetting & {
 type PlannedWrites = {
 	readonly from: number | null;
 	readonly steps: readonly PlanStep[];
-	readonly stops: readonly Stop[];
+	readonly blockers: readonly Blocker[];
 	readonly notes: readonly string[];
 	/** The planned change to each live resource. Omitted if the plan writes only release records. */
 	readonly objects?: readonly PlannedObject[];
 };
 
 /** Builds a plan that edits release records or live resources directly, without running Helm or hooks. */
-export const planOfWrites = <A extends PlanAction>(action: A, setting: WriteSetting, {from, steps, stops, notes, objects = []}: PlannedWrites): Plan & {readonly action: A} => ({
-	...planFrame(action, setting.history.release, setting, {
-		reasons: stops.map(stop => toReason(stop, setting.acknowledge)),
+export const buildWritePlan = <A extends PlanAction>(action: A, context: WritePlanContext, {from, steps, blockers, notes, objects = []}: PlannedWrites): Plan & {readonly action: A} => ({
+	...buildBasePlan(action, context.history.release, context, {
+		reasons: blockers.map(blocker => toPlanBlocker(blocker, context.acknowledge)),
 		steps,
 		objects,
 	}),

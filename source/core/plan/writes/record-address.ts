@@ -2,6 +2,6 @@ import type {StoredObject} from '../../object/stored-object.ts';
 import type {RecordPatch} from '../types.ts';
 
 /** Example: `Secret/NAMESPACE/NAME`. */
-export const recordAddress = ({kind, namespace, name}: Pick<StoredObject, 'kind' | 'namespace' | 'name'>): string => `${kind}/${namespace ?? ''}/${name}`;
+export const formatRecordAddress = ({kind, namespace, name}: Pick<StoredObject, 'kind' | 'namespace' | 'name'>): string => `${kind}/${namespace ?? ''}/${name}`;
 
-export const recordNameIn = ({object}: Pick<RecordPatch, 'object'>): string => object.split('/').at(-1)!;
+export const getPatchRecordName = ({object}: Pick<RecordPatch, 'object'>): string => object.split('/').at(-1)!;

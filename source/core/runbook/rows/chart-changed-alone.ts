@@ -1,15 +1,15 @@
-import {changedAlone} from '../alone.ts';
-import {lastUpgrade} from '../base.ts';
-import {inRecord} from '../evidence.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {findSingleChange} from '../alone.ts';
+import {findLastUpgrade} from '../base.ts';
+import {createRecordEvidence} from '../evidence.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const judge = ({history}: Facts): Finding | null => {
-	const step = lastUpgrade(history);
-	if (step === null || changedAlone(step) !== 'chart') {
+const evaluateOnlyChartChanged = ({history}: Facts): Finding | null => {
+	const upgrade = findLastUpgrade(history);
+	if (upgrade === null || findSingleChange(upgrade) !== 'chart') {
 		return null;
 	}
 
-	const {before, after} = step;
+	const {before, after} = upgrade;
 	return {
 		row: 'chart-changed-alone',
 		severity: 'info',
@@ -17,8 +17,8 @@ const judge = ({history}: Facts): Finding | null => {
 		title: `Only the chart changed between revisions ${before.revision.revision} and ${after.revision.revision}.`,
 		meaning: 'The values are unchanged, so check the chart and its defaults.',
 		evidence: [
-			inRecord(before.revision, `chart ${before.revision.chart ?? 'unknown'} ${before.revision.chartVersion ?? '(unknown version)'}`),
-			inRecord(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? '(unknown version)'}, with the same values`),
+			createRecordEvidence(before.revision, `chart ${before.revision.chart ?? 'unknown'} ${before.revision.chartVersion ?? '(unknown version)'}`),
+			createRecordEvidence(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? '(unknown version)'}, with the same values`),
 		],
 		options: [],
 		recommended: null,
@@ -26,11 +26,11 @@ const judge = ({history}: Facts): Finding | null => {
 	};
 };
 
-export const chartChangedAlone: Row = {
+export const onlyChartChangedRule: Rule = {
 	id: 'chart-changed-alone',
 	title: 'Only the chart changed',
 	severity: 'info',
-	words: {
+	page: {
 		meaning: 'The latest revision has the same values as the last successful one, but a different chart or chart version. This is context for another finding, not a problem by itself.',
 		impact: 'If the upgrade failed, the likely cause is in the new chart\'s templates, defaults or hooks.',
 		evidence: 'Compare the chart names and versions, and diff the two manifests.',
@@ -38,5 +38,5 @@ export const chartChangedAlone: Row = {
 		dangerous: 'Using --reuse-values with a different chart version, which ignores the new defaults.',
 		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateOnlyChartChanged,
 };

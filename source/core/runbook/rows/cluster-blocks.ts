@@ -1,37 +1,37 @@
-import {blockedLive, blockedNow} from '../blocked-live.ts';
-import {blockOf} from '../cluster-refusals.ts';
-import {refusalFinding, refusalOf, whatFailed} from '../refusal.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {checkClusterBlockers, buildClusterBlockerEvidence} from '../blocked-live.ts';
+import {classifyClusterRejection} from '../cluster-refusals.ts';
+import {buildFailureFinding, findOperationFailure, formatFailedOperation} from '../refusal.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const judge = (facts: Facts): Finding | null => {
-	const refusal = refusalOf(facts, 'cluster-blocks');
-	if (refusal === null) {
-		return blockedLive(facts);
+const evaluateClusterBlocks = (facts: Facts): Finding | null => {
+	const failure = findOperationFailure(facts, 'cluster-blocks');
+	if (failure === null) {
+		return checkClusterBlockers(facts);
 	}
 
-	const what = whatFailed(refusal);
-	const {block, mend} = blockOf(refusal.said.text) ?? {block: 'the cluster did not accept the request', mend: 'a reachable cluster that accepts the request (see the error message)'};
-	const found = refusalFinding(facts, refusal, {
-		title: `${what} failed: ${block}.`,
+	const operation = formatFailedOperation(failure);
+	const {block: cause, remedy: fix} = classifyClusterRejection(failure.parsed.text) ?? {block: 'the cluster did not accept the request', remedy: 'a reachable cluster that accepts the request (see the error message)'};
+	const finding = buildFailureFinding(facts, failure, {
+		title: `${operation} failed: ${cause}.`,
 		meaning: 'The chart may be correct. Until the cluster accepts the request, every retry or rollback fails the same way.',
-		needs: mend,
+		needs: fix,
 		effect: 'The same upgrade succeeds once the cluster accepts it.',
-		unseen: 'whether the cluster still rejects the request',
-		noWayBack: true,
+		notChecked: 'whether the cluster still rejects the request',
+		isRollbackIneffective: true,
 		avoid: [
 			'Do not roll back to work around this: a rollback faces the same check.',
 			'Do not delete the webhook configurations or policies of security tools.',
 		],
 	});
-	const now = blockedNow(facts);
-	return now.length === 0 ? found : {...found, evidence: [...found.evidence.filter(({seen}) => seen), ...now]};
+	const liveBlockers = buildClusterBlockerEvidence(facts);
+	return liveBlockers.length === 0 ? finding : {...finding, evidence: [...finding.evidence.filter(({seen}) => seen), ...liveBlockers]};
 };
 
-export const clusterBlocks: Row = {
+export const clusterBlocksRule: Rule = {
 	id: 'cluster-blocks',
 	title: 'Blocked by the cluster',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'The API server rejected a resource because a quota is exhausted, a webhook denied it or is unavailable, a policy denied it, the namespace is terminating, or the kind is not served.',
 		impact: 'The operation failed. Helm continues after a rejected update but stops at a rejected create. Nothing is deleted.',
 		evidence: 'The revision description names the quota, webhook or policy. In the cluster, look for quotas at their hard limit and webhook Services without ready endpoints. Also check the namespace\'s phase, conditions and finalizers, which release records do not show.',
@@ -39,5 +39,5 @@ export const clusterBlocks: Row = {
 		dangerous: 'Deleting the webhook configurations of security tools. Rolling back, which faces the same check.',
 		sources: ['prometheus-community/helm-charts issues 1041 and 3074', 'fluxcd/flux2 issue 1462', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateClusterBlocks,
 };

@@ -1,18 +1,18 @@
-import {isIgnoredWhole} from '../../drift/ignore/ignore-fold.ts';
-import {printPath} from '../../drift/path.ts';
-import type {Change, ObjectDrift, OutcomeWord} from '../../drift/types.ts';
-import {lastRevision} from '../../ledger/believed.ts';
-import {isApiObject, objectAt} from '../../object/api-value.ts';
-import {inRecord, seenAt} from '../evidence.ts';
-import {objectName, reasonsNotReady} from '../live-evidence.ts';
-import {upgradeOption} from '../options.ts';
-import {takenOf} from '../taken.ts';
-import type {Evidence, Facts, Finding, Row} from '../types.ts';
-import {unseenIn} from '../unseen-objects.ts';
+import {isResourceIgnored} from '../../drift/ignore/ignore-fold.ts';
+import {formatFieldPath} from '../../drift/path.ts';
+import type {DriftChange, ObjectDrift, ApplyOutcomeStatus} from '../../drift/types.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
+import {isApiObject, getObjectField} from '../../object/api-value.ts';
+import {createRecordEvidence, createEvidence} from '../evidence.ts';
+import {formatKindAndName, buildUnreadyEvidence} from '../live-evidence.ts';
+import {buildUpgradeOption} from '../options.ts';
+import {getForeignOwnedResources} from '../taken.ts';
+import type {Evidence, Facts, Finding, Rule} from '../types.ts';
+import {findUnsavedResources} from '../unseen-objects.ts';
 
-const most = 6;
+const maxListedDifferences = 6;
 
-const outcomes: Readonly<Record<OutcomeWord, string>> = {
+const upgradeOutcomeLabels: Readonly<Record<ApplyOutcomeStatus, string>> = {
 	restored: 'the next upgrade reverts the change',
 	survives: 'the next upgrade keeps the change',
 	fails: 'the next upgrade will fail',
@@ -20,102 +20,102 @@ const outcomes: Readonly<Record<OutcomeWord, string>> = {
 };
 
 /** A Job with `ttlSecondsAfterFinished` is expected to disappear. */
-const removesItself = ({kind, document}: ObjectDrift): boolean => {
+const isSelfDeletingJob = ({kind, document}: ObjectDrift): boolean => {
 	const stored = document?.value ?? null;
-	return kind === 'Job' && isApiObject(stored) && Object.hasOwn(objectAt(stored, 'spec'), 'ttlSecondsAfterFinished');
+	return kind === 'Job' && isApiObject(stored) && Object.hasOwn(getObjectField(stored, 'spec'), 'ttlSecondsAfterFinished');
 };
 
 /** Resources owned elsewhere are reported by the `stolen-object` rule instead. */
-const isTaken = (facts: Facts, {address}: ObjectDrift): boolean => takenOf(facts).some(object => object.address === address);
+const isForeignOwned = (facts: Facts, {address}: ObjectDrift): boolean => getForeignOwnedResources(facts).some(object => object.address === address);
 
-const isDrift = (object: ObjectDrift, facts: Facts): boolean => (['differs', 'foreign', 'unlisted'].includes(object.state) || (object.state === 'missing' && !removesItself(object))) && !isTaken(facts, object);
+const isDrift = (object: ObjectDrift, facts: Facts): boolean => (['differs', 'foreign', 'unlisted'].includes(object.state) || (object.state === 'missing' && !isSelfDeletingJob(object))) && !isForeignOwned(facts, object);
 
-const by = ({blame}: Change): string => {
-	const who = blame?.words ?? blame?.manager ?? null;
-	return [who === null ? null : `by ${who}`, blame?.time === undefined || blame.time === null ? null : `at ${blame.time}`].filter(part => part !== null).join(' ');
+const formatChangeAuthor = ({blame}: DriftChange): string => {
+	const author = blame?.label ?? blame?.manager ?? null;
+	return [author === null ? null : `by ${author}`, blame?.time === undefined || blame.time === null ? null : `at ${blame.time}`].filter(part => part !== null).join(' ');
 };
 
-const ofChange = (object: ObjectDrift, change: Change): Evidence => ({
-	what: `${[`${objectName(object)} ${printPath(change.path)}`, change.change, by(change)].filter(part => part !== '').join(' ')}: ${outcomes[change.next.upgrade.outcome]}`,
+const buildFieldDriftEvidence = (object: ObjectDrift, change: DriftChange): Evidence => ({
+	what: `${[`${formatKindAndName(object)} ${formatFieldPath(change.path)}`, change.change, formatChangeAuthor(change)].filter(part => part !== '').join(' ')}: ${upgradeOutcomeLabels[change.next.upgrade.outcome]}`,
 	where: object.address,
 	seen: true,
 	revision: null,
 });
 
-const ofObject = (object: ObjectDrift): readonly Evidence[] => {
+const buildResourceDriftEvidence = (object: ObjectDrift): readonly Evidence[] => {
 	const {address, state, why, changes} = object;
 	return state === 'differs'
-		? changes.map(change => ofChange(object, change))
-		: [seenAt(`${objectName(object)}: ${(why ?? state).replace(/\.$/v, '')}`, address)];
+		? changes.map(change => buildFieldDriftEvidence(object, change))
+		: [createEvidence(`${formatKindAndName(object)}: ${(why ?? state).replace(/\.$/v, '')}`, address)];
 };
 
-const titleOf = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {
+const formatDriftTitle = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {
 	const count = (state: ObjectDrift['state']): number => objects.filter(object => object.state === state).length;
 	const [missing, unlisted, foreign] = [count('missing'), count('unlisted'), count('foreign')];
-	const many = (number: number): string => number === 1 ? '1 resource' : `${number} resources`;
+	const formatCount = (number: number): string => number === 1 ? '1 resource' : `${number} resources`;
 	if (missing === objects.length) {
-		return `${many(missing)} of revision ${revision} ${missing === 1 ? 'is' : 'are'} missing: ${worst}.`;
+		return `${formatCount(missing)} of revision ${revision} ${missing === 1 ? 'is' : 'are'} missing: ${worst}.`;
 	}
 
 	if (unlisted === objects.length) {
-		return `${many(unlisted)} of this release ${unlisted === 1 ? 'exists but is' : 'exist but are'} not in revision ${revision}.`;
+		return `${formatCount(unlisted)} of this release ${unlisted === 1 ? 'exists but is' : 'exist but are'} not in revision ${revision}.`;
 	}
 
 	return foreign === objects.length
-		? `${many(foreign)} of revision ${revision} ${foreign === 1 ? 'has' : 'have'} another release's ownership metadata.`
-		: `${many(objects.length)} drifted from revision ${revision}: ${worst}.`;
+		? `${formatCount(foreign)} of revision ${revision} ${foreign === 1 ? 'has' : 'have'} another release's ownership metadata.`
+		: `${formatCount(objects.length)} drifted from revision ${revision}: ${worst}.`;
 };
 
-const effectOf = (outcome: OutcomeWord): string => ({
+const describeUpgradeEffect = (outcome: ApplyOutcomeStatus): string => ({
 	fails: 'First copy intended changes into your values and revert the live edits. Otherwise the upgrade fails with a conflict.',
 	restored: 'First copy intended changes into your values: the upgrade reverts everything else.',
 	survives: 'An upgrade keeps the change. Add it to the chart or revert it manually.',
 	unknown: 'Do a dry run first: the effect of an upgrade on these differences is unknown.',
 }[outcome]);
 
-const undecided = (revision: number | null, unseen: readonly ObjectDrift[]): Finding => ({
+const buildUnknownDriftFinding = (revision: number | null, unsaved: readonly ObjectDrift[]): Finding => ({
 	row: 'drift',
 	severity: 'info',
 	confidence: 'cannot-tell',
-	title: `Cannot determine whether ${unseen.length === 1 ? '1 resource' : `${unseen.length} resources`} of revision ${revision} ${unseen.length === 1 ? 'exists' : 'exist'}.`,
+	title: `Cannot determine whether ${unsaved.length === 1 ? '1 resource' : `${unsaved.length} resources`} of revision ${revision} ${unsaved.length === 1 ? 'exists' : 'exist'}.`,
 	meaning: 'The input has no resources of that kind: they were either deleted or not saved.',
-	evidence: unseen.slice(0, most).flatMap(object => ofObject(object)),
+	evidence: unsaved.slice(0, maxListedDifferences).flatMap(object => buildResourceDriftEvidence(object)),
 	options: [],
 	recommended: null,
 	avoid: ['Do not assume that a resource exists or was deleted: check with kubectl get, or add that kind to the input.'],
 });
 
-const judge = (facts: Facts): Finding | null => {
-	const last = lastRevision(facts.history);
+const evaluateDrift = (facts: Facts): Finding | null => {
+	const last = getLastRevision(facts.history);
 	const report = facts.drift.known ? facts.drift.value.report : null;
 	if (last?.status !== 'deployed' || report === null) {
 		return null;
 	}
 
-	const objects = report.objects.filter(object => isDrift(object, facts) && !isIgnoredWhole(object));
+	const objects = report.objects.filter(object => isDrift(object, facts) && !isResourceIgnored(object));
 	if (objects.length === 0) {
-		const unseen = unseenIn(report);
-		return unseen.length === 0 ? null : undecided(last.revision, unseen);
+		const unsaved = findUnsavedResources(report);
+		return unsaved.length === 0 ? null : buildUnknownDriftFinding(last.revision, unsaved);
 	}
 
-	const all = new Set(objects.flatMap(({changes}) => changes.map(({next}) => next.upgrade.outcome)));
-	const worst = (['fails', 'restored', 'survives'] as const).find(outcome => all.has(outcome)) ?? 'unknown';
-	const lines = objects.flatMap(object => ofObject(object));
+	const upgradeOutcomes = new Set(objects.flatMap(({changes}) => changes.map(({next}) => next.upgrade.outcome)));
+	const worst = (['fails', 'restored', 'survives'] as const).find(outcome => upgradeOutcomes.has(outcome)) ?? 'unknown';
+	const lines = objects.flatMap(object => buildResourceDriftEvidence(object));
 	return {
 		row: 'drift',
 		severity: 'warning',
 		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
-		title: titleOf(last.revision, objects, outcomes[worst]),
+		title: formatDriftTitle(last.revision, objects, upgradeOutcomeLabels[worst]),
 		meaning: 'Helm does not record these changes. Find out who made them and why before reverting: they may be keeping the service up.',
 		evidence: [
-			...lines.slice(0, most),
-			...(lines.length > most
-				? [seenAt(`${lines.length - most} more differences`, 'live resources')]
+			...lines.slice(0, maxListedDifferences),
+			...(lines.length > maxListedDifferences
+				? [createEvidence(`${lines.length - maxListedDifferences} more differences`, 'live resources')]
 				: []),
-			...reasonsNotReady(facts),
-			inRecord(last, 'deployed according to Helm'),
+			...buildUnreadyEvidence(facts),
+			createRecordEvidence(last, 'deployed according to Helm'),
 		],
-		options: [{...upgradeOption(effectOf(worst)), title: 'Resolve the drift, then upgrade'}],
+		options: [{...buildUpgradeOption(describeUpgradeEffect(worst)), title: 'Resolve the drift, then upgrade'}],
 		recommended: null,
 		avoid: [
 			'Do not assume that a successful rollback fixed the drift: it may skip fields that are the same in both revisions.',
@@ -125,11 +125,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const drift: Row = {
+export const driftRule: Rule = {
 	id: 'drift',
 	title: 'Live resources have drifted',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'Resources of a deployed release were changed, deleted or left behind outside Helm. Helm does not read live resources until its next operation.',
 		impact: 'The next upgrade reverts the change, keeps it or fails. Server-side apply rejects a field that another field manager owns. Client-side apply overwrites it, except on custom resources.',
 		evidence: 'Check which field changed, which field manager changed it and when, and what the next upgrade will do. helm-triage drift shows the values.',
@@ -137,5 +137,5 @@ export const drift: Row = {
 		dangerous: 'Assuming that an upgrade or rollback fixed the drift. Using --force-replace. Applying a partial resource as field manager helm, which removes its other fields.',
 		sources: ['helm/helm issues 13346 and 10363', 'databus23/helm-diff issues 455, 508 and 917', 'each kind of edit verified on Helm 3.22.0 and 4.3.1, client-side and server-side'],
 	},
-	judge,
+	evaluate: evaluateDrift,
 };

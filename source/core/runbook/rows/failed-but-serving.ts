@@ -1,18 +1,18 @@
-import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
-import {describeText} from '../../ledger/description.ts';
+import {getDeployedRevision, getLastRevision} from '../../ledger/believed.ts';
+import {parseDescription} from '../../ledger/description.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {deployedNow, described, inRecord, notSeen, writtenBy} from '../evidence.ts';
-import {hookNames, startedHooks} from '../hooks.ts';
-import {liveEvidence} from '../live-evidence.ts';
-import {scoreOf} from '../live-whole.ts';
-import {rollbackOption, upgradeOption} from '../options.ts';
+import {buildDeployedEvidence, summarizeDescription, createRecordEvidence, createUncheckedEvidence, buildWriterEvidence} from '../evidence.ts';
+import {formatHookNames, findStartedHooks} from '../hooks.ts';
+import {buildLiveEvidence} from '../live-evidence.ts';
+import {getMatchScore} from '../live-whole.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import {rollbackTarget} from '../rollback-target.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {getRollbackTarget} from '../rollback-target.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const whatFailed = (revision: Revision): string => {
-	const {kind} = describeText(revision.description);
-	const to = rollbackTarget(revision);
+const describeFailedRevision = (revision: Revision): string => {
+	const {kind} = parseDescription(revision.description);
+	const to = getRollbackTarget(revision);
 	if (kind === 'rollback-failed' || to !== null) {
 		return `Rollback${to === null ? '' : ` to revision ${to}`} failed as revision ${revision.revision}`;
 	}
@@ -20,14 +20,14 @@ const whatFailed = (revision: Revision): string => {
 	return kind === 'upgrade-failed' ? `Upgrade to revision ${revision.revision} failed` : `Revision ${revision.revision} failed`;
 };
 
-type Told = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
+type ServingSummary = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
 
 /** Summarizes whether the failed or the deployed revision is running, and whether it is ready. */
-const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
-	const failed = whatFailed(last);
-	const serving = scoreOf(facts, deployed.revision);
-	const tried = scoreOf(facts, last.revision);
-	if (tried === null) {
+const summarizeServingState = (facts: Facts, last: Revision, deployed: Revision): ServingSummary => {
+	const failed = describeFailedRevision(last);
+	const deployedScore = getMatchScore(facts, deployed.revision);
+	const failedScore = getMatchScore(facts, last.revision);
+	if (failedScore === null) {
 		return {
 			title: `${failed}; revision ${deployed.revision} is still deployed.`,
 			meaning: 'Upgrades are not blocked. Live resources were not checked, so either revision or a mix of both may be running.',
@@ -36,7 +36,7 @@ const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
 		};
 	}
 
-	if (tried.whole === 'yes') {
+	if (failedScore.whole === 'yes') {
 		return {
 			title: `${failed}, but it is fully applied and ready.`,
 			meaning: `No action is needed: a failed revision does not block upgrades. Helm still lists revision ${deployed.revision} as deployed.`,
@@ -45,7 +45,7 @@ const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
 		};
 	}
 
-	if (serving?.whole === 'yes') {
+	if (deployedScore?.whole === 'yes') {
 		return {
 			title: `${failed}; revision ${deployed.revision} is still deployed and ready.`,
 			meaning: `Revision ${deployed.revision} is still serving. Fix the cause and upgrade again: a failed revision does not block upgrades.`,
@@ -62,36 +62,36 @@ const tell = (facts: Facts, last: Revision, deployed: Revision): Told => {
 	};
 };
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateFailedButServing = (facts: Facts): Finding | null => {
 	const {history} = facts;
-	const last = lastRevision(history);
-	const deployed = deployedRevision(history);
+	const last = getLastRevision(history);
+	const deployed = getDeployedRevision(history);
 	if (last?.status !== 'failed' || deployed === null || deployed === last) {
 		return null;
 	}
 
 	const {revision: to} = recommendRevision(history, facts.apis);
-	const hooks = startedHooks(history, last, ['pre-upgrade', 'pre-rollback']);
+	const hooks = findStartedHooks(history, last, ['pre-upgrade', 'pre-rollback']);
 	return {
 		row: 'failed-but-serving',
 		severity: 'warning',
-		...tell(facts, last, deployed),
+		...summarizeServingState(facts, last, deployed),
 		evidence: [
-			inRecord(last, `failed: ${described(last)}`),
-			deployedNow(deployed),
-			...(hooks.length === 0 ? [] : [inRecord(last, `hooks that ran or may have run: ${hookNames(hooks)}`)]),
-			...writtenBy(last),
-			...liveEvidence(facts),
-			...(facts.drift.known ? [] : [notSeen(`whether revision ${last.revision} is applied and ready`, 'not read')]),
+			createRecordEvidence(last, `failed: ${summarizeDescription(last)}`),
+			buildDeployedEvidence(deployed),
+			...(hooks.length === 0 ? [] : [createRecordEvidence(last, `hooks that ran or may have run: ${formatHookNames(hooks)}`)]),
+			...buildWriterEvidence(last),
+			...buildLiveEvidence(facts),
+			...(facts.drift.known ? [] : [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			upgradeOption('Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
+			buildUpgradeOption('Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
 			...(to === null
 				? []
-				: [rollbackOption(facts, {
+				: [buildRollbackOption(facts, {
 					to,
 					risk: hooks.length > 0 ? 'high' : 'medium',
-					warning: hooks.length === 0 ? null : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+					warning: hooks.length === 0 ? null : `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 				})]),
 		],
 		avoid: [
@@ -101,11 +101,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const failedButServing: Row = {
+export const failedButServingRule: Rule = {
 	id: 'failed-but-serving',
 	title: 'Failed, older revision deployed',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'The latest operation failed, and Helm still lists an older revision as deployed. Typical causes are a rejected resource, a failed hook, a timeout or an interrupted client.',
 		impact: 'Upgrades still work. The cluster may run the old revision, the new one or a mix: Helm continues after a rejected update, and a timeout happens after everything is applied.',
 		evidence: 'Read the description of the failed revision. Check which resources are not ready and why, and which revision the live resources match.',
@@ -113,5 +113,5 @@ export const failedButServing: Row = {
 		dangerous: 'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision, which picks the previous one.',
 		sources: ['helm/helm issues 12154, 30735 and 7914', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateFailedButServing,
 };

@@ -1,30 +1,30 @@
-import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
-import {supersededByPending} from '../../ledger/superseded-by-pending.ts';
-import {lockConfidence, lockEvidence} from '../lock-evidence.ts';
-import {completeOption, markFailedOption, rollbackOption} from '../options.ts';
+import {getDeployedRevision, getLastRevision} from '../../ledger/believed.ts';
+import {findRevisionSupersededByPending} from '../../ledger/superseded-by-pending.ts';
+import {getLockConfidence, buildLockEvidence} from '../lock-evidence.ts';
+import {buildMarkDeployedOption, buildMarkFailedOption, buildRollbackOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateFinalWriteLost = (facts: Facts): Finding | null => {
 	const {lock, history} = facts;
-	const pending = lastRevision(history);
+	const pending = getLastRevision(history);
 	if (lock?.verdict !== 'final-write-lost' || pending?.status !== 'pending-upgrade') {
 		return null;
 	}
 
 	const {revision: to} = recommendRevision(history, facts.apis);
-	const deployed = deployedRevision(history)?.revision ?? null;
+	const deployed = getDeployedRevision(history)?.revision ?? null;
 	return {
 		row: 'final-write-lost',
 		severity: 'critical',
-		confidence: lockConfidence(lock, facts),
+		confidence: getLockConfidence(lock, facts),
 		title: `Upgrade to revision ${pending.revision} finished, but its status is still pending.`,
 		meaning: `Revision ${pending.revision} is running. Helm rejects every upgrade of ${history.release.name} until the status is updated.`,
-		evidence: lockEvidence(facts, lock, pending),
+		evidence: buildLockEvidence(facts, lock, pending),
 		options: [
-			completeOption(facts, {revision: pending.revision, previous: supersededByPending(history, pending) === null ? deployed : null, needs: null}),
-			markFailedOption(facts, pending.revision, deployed),
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'high', warning: 'This reverts an upgrade that was fully applied.'})]),
+			buildMarkDeployedOption(facts, {revision: pending.revision, previous: findRevisionSupersededByPending(history, pending) === null ? deployed : null, needs: null}),
+			buildMarkFailedOption(facts, pending.revision, deployed),
+			...(to === null ? [] : [buildRollbackOption(facts, {to, risk: 'high', warning: 'This reverts an upgrade that was fully applied.'})]),
 		],
 		recommended: 'complete',
 		avoid: [
@@ -35,11 +35,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const finalWriteLost: Row = {
+export const finalWriteLostRule: Rule = {
 	id: 'final-write-lost',
 	title: 'Finished, but still pending',
 	severity: 'critical',
-	words: {
+	page: {
 		meaning: 'The upgrade applied everything, its resources are ready and its hooks finished, but Helm could not mark the revision deployed. A token expired, the API server was unreachable, or the client can create release records but not update them.',
 		impact: 'Helm rejects every further upgrade, although the new revision is running correctly.',
 		evidence: 'Check that every resource matches the pending manifest and is ready. Check the post-upgrade hook Jobs in the cluster, because Helm records their completion only with its next write. Compare with the previous revision, and see whether it was superseded after the upgrade began.',
@@ -47,5 +47,5 @@ export const finalWriteLost: Row = {
 		dangerous: 'Rolling back, which reverts a working release. Marking the revision deployed if a post-upgrade hook never ran.',
 		sources: ['rancher/rancher issue 53134', 'helm/helm issues 4558 and 9843', 'reproduced on Helm 3.22.0 and 4.3.1 with a client that cannot update Secrets'],
 	},
-	judge,
+	evaluate: evaluateFinalWriteLost,
 };

@@ -1,13 +1,13 @@
-import {lastRevision} from '../../ledger/believed.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {completeIfDone} from '../complete.ts';
-import {ageInWords, seenAt} from '../evidence.ts';
-import {lockConfidence, lockEvidence} from '../lock-evidence.ts';
-import {markFailedOption, rollbackOption, uninstallOption} from '../options.ts';
-import {preciousKinds} from '../precious.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {offerMarkDeployed} from '../complete.ts';
+import {formatRevisionAge, createEvidence} from '../evidence.ts';
+import {getLockConfidence, buildLockEvidence} from '../lock-evidence.ts';
+import {buildMarkFailedOption, buildRollbackOption, buildUninstallOption} from '../options.ts';
+import {dataLossKinds} from '../precious.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-type Seen = {readonly kind: string; readonly name: string; readonly there: boolean | null};
+type DataLossResource = {readonly kind: string; readonly name: string; readonly there: boolean | null};
 
 /**
  * Finds the resources whose deletion by an uninstall would lose data. `there` is whether each exists, or null if
@@ -15,63 +15,63 @@ type Seen = {readonly kind: string; readonly name: string; readonly there: boole
  *
  * Without live data this searches the manifest text, which errs toward reporting too many.
  */
-const preciousOf = ({drift}: Facts, {record}: Revision): readonly Seen[] => drift.known
+const findDataLossResources = ({drift}: Facts, {record}: Revision): readonly DataLossResource[] => drift.known
 	? drift.value.report.objects
-		.filter(({kind, state}) => preciousKinds.has(kind) && state !== 'unlisted')
+		.filter(({kind, state}) => dataLossKinds.has(kind) && state !== 'unlisted')
 		.map(({kind, name, state}) => ({kind, name, there: state === 'unknown' ? null : state !== 'missing'}))
-	: new Set((record.decoded?.release?.manifest ?? '').matchAll(kinds).map(match => match.groups!['kind']!).filter(kind => preciousKinds.has(kind))).values().map(kind => ({kind, name: '', there: null})).toArray();
+	: new Set((record.decoded?.release?.manifest ?? '').matchAll(manifestKindPattern).map(match => match.groups!['kind']!).filter(kind => dataLossKinds.has(kind))).values().map(kind => ({kind, name: '', there: null})).toArray();
 
 /** Matches `kind:` at any indentation. */
-const kinds = /^[\t ]*["']?kind["']?[\t ]*:[\t ]*["']?(?<kind>[A-Za-z]+)\b/gmv;
+const manifestKindPattern = /^[\t ]*["']?kind["']?[\t ]*:[\t ]*["']?(?<kind>[A-Za-z]+)\b/gmv;
 
-const inWords = ({kind, name}: Seen): string => name === '' ? kind : `${kind}/${name}`;
+const formatDataLossResource = ({kind, name}: DataLossResource): string => name === '' ? kind : `${kind}/${name}`;
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateFirstInstallStuck = (facts: Facts): Finding | null => {
 	const {lock, history} = facts;
-	const pending = lastRevision(history);
+	const pending = getLastRevision(history);
 	if (lock === null || pending?.status !== 'pending-install' || pending.revision === null || (lock.verdict !== 'stale' && lock.verdict !== 'cannot-tell')) {
 		return null;
 	}
 
-	const unsure = lock.verdict === 'cannot-tell';
-	const precious = preciousOf(facts, pending);
-	const kept = precious.filter(({there}) => there !== false);
-	const age = ageInWords(pending, facts);
-	const known = (pending.record.decoded?.release ?? null) !== null;
+	const isInconclusive = lock.verdict === 'cannot-tell';
+	const dataLossResources = findDataLossResources(facts, pending);
+	const atRisk = dataLossResources.filter(({there: exists}) => exists !== false);
+	const age = formatRevisionAge(pending, facts);
+	const isDecoded = (pending.record.decoded?.release ?? null) !== null;
 	return {
 		row: 'first-install-stuck',
 		severity: 'critical',
-		confidence: lockConfidence(lock, facts),
-		title: unsure
+		confidence: getLockConfidence(lock, facts),
+		title: isInconclusive
 			? 'Install is pending: it was interrupted or is still running.'
 			: `Install was interrupted${facts.clientDead === null && age !== null ? `: pending for ${age}` : ''}.`,
 		meaning: `Helm cannot install or upgrade ${history.release.name} until this lock is cleared.`,
 		evidence: [
-			...lockEvidence(facts, lock, pending),
+			...buildLockEvidence(facts, lock, pending),
 			...(facts.drift.known
-				? kept.filter(({there}) => there).map(object => seenAt(`${inWords(object)} exists: an uninstall would delete it and its contents`, 'live resources'))
+				? atRisk.filter(({there: exists}) => exists).map(object => createEvidence(`${formatDataLossResource(object)} exists: an uninstall would delete it and its contents`, 'live resources'))
 				: []),
 		],
 		options: [
-			markFailedOption(facts, pending.revision, null),
-			...completeIfDone(facts, pending, null),
-			rollbackOption(facts, {to: pending.revision, risk: 'medium', warning: 'This reapplies the same manifest, including resources that the install did not reach. Install hooks do not run.'}),
-			...(known && kept.length === 0 ? [uninstallOption(facts, {title: 'Uninstall, then install', noHooks: false, effect: 'Deletes the release\'s resources and record. The next install starts from scratch.'})] : []),
+			buildMarkFailedOption(facts, pending.revision, null),
+			...offerMarkDeployed(facts, pending, null),
+			buildRollbackOption(facts, {to: pending.revision, risk: 'medium', warning: 'This reapplies the same manifest, including resources that the install did not reach. Install hooks do not run.'}),
+			...(isDecoded && atRisk.length === 0 ? [buildUninstallOption(facts, {title: 'Uninstall, then install', noHooks: false, effect: 'Deletes the release\'s resources and record. The next install starts from scratch.'})] : []),
 		],
-		recommended: unsure ? null : 'mark-failed',
+		recommended: isInconclusive ? null : 'mark-failed',
 		avoid: [
-			...(kept.length === 0 ? [] : [`Do not uninstall: it would delete ${kept.map(object => inWords(object)).join(', ')}, including all contents.`]),
+			...(atRisk.length === 0 ? [] : [`Do not uninstall: it would delete ${atRisk.map(object => formatDataLossResource(object)).join(', ')}, including all contents.`]),
 			'Do not delete the namespace: that also deletes other releases and PVCs in it.',
 			'Do not delete only the release record: the resources already created would be orphaned.',
 		],
 	};
 };
 
-export const firstInstallStuck: Row = {
+export const firstInstallStuckRule: Rule = {
 	id: 'first-install-stuck',
 	title: 'First install interrupted',
 	severity: 'critical',
-	words: {
+	page: {
 		meaning: 'The release\'s only revision is pending-install: the Helm client exited before it could record the result.',
 		impact: 'helm install fails because the name is in use. helm upgrade fails because of the lock, even with --install. Some of the chart\'s resources may exist.',
 		evidence: 'Check the age of the record in server time, which resources exist, whether they include PVCs, CRDs or namespaces, and the state of the hooks.',
@@ -79,5 +79,5 @@ export const firstInstallStuck: Row = {
 		dangerous: 'Uninstalling if the manifest has PVCs, CRDs or namespaces, which are deleted with their contents. Deleting the namespace. Deleting only the release record.',
 		sources: ['helm/helm issues 5595 and 4174', 'jupyterhub/zero-to-jupyterhub-k8s issue 2690', 'pkg/action/install.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateFirstInstallStuck,
 };

@@ -1,16 +1,16 @@
-import {changedAlone} from '../alone.ts';
-import {lastUpgrade} from '../base.ts';
-import {changesBetween} from '../dropped-objects.ts';
-import {inRecord} from '../evidence.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {findSingleChange} from '../alone.ts';
+import {findLastUpgrade} from '../base.ts';
+import {compareReleaseManifests} from '../dropped-objects.ts';
+import {createRecordEvidence} from '../evidence.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const judge = ({history}: Facts): Finding | null => {
-	const step = lastUpgrade(history);
-	if (step === null || changedAlone(step) !== 'image') {
+const evaluateOnlyImageChanged = ({history}: Facts): Finding | null => {
+	const upgrade = findLastUpgrade(history);
+	if (upgrade === null || findSingleChange(upgrade) !== 'image') {
 		return null;
 	}
 
-	const {before, after} = step;
+	const {before, after} = upgrade;
 	return {
 		row: 'image-changed-alone',
 		severity: 'info',
@@ -18,18 +18,18 @@ const judge = ({history}: Facts): Finding | null => {
 		title: `Only images changed between revisions ${before.revision.revision} and ${after.revision.revision}.`,
 		meaning: 'The rest of the manifest is unchanged, so check the new image.',
 		evidence:
-			changesBetween(before.release, after.release).changed.map(({address}) => inRecord(after.revision, `${address}: only the image changed since revision ${before.revision.revision}`)),
+			compareReleaseManifests(before.release, after.release).changed.map(({address}) => createRecordEvidence(after.revision, `${address}: only the image changed since revision ${before.revision.revision}`)),
 		options: [],
 		recommended: null,
 		avoid: ['Do not debug the chart or values before you have checked the image.'],
 	};
 };
 
-export const imageChangedAlone: Row = {
+export const onlyImageChangedRule: Rule = {
 	id: 'image-changed-alone',
 	title: 'Only images changed',
 	severity: 'info',
-	words: {
+	page: {
 		meaning: 'The latest manifest differs from the last successful one only in its images. This is context for another finding, not a problem by itself.',
 		impact: 'If the upgrade failed, the likely cause is the image: it cannot be pulled, does not start or behaves differently.',
 		evidence: 'Diff the two manifests and check the pod statuses.',
@@ -37,5 +37,5 @@ export const imageChangedAlone: Row = {
 		dangerous: 'Debugging the chart or other values, which did not change.',
 		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateOnlyImageChanged,
 };

@@ -1,79 +1,79 @@
-import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../../ledger/believed.ts';
 import type {Anomaly, AnomalyCode} from '../../ledger/types.ts';
 import {deployedOffers} from '../../plan/repair/deployed.ts';
 import {labelsOffers} from '../../plan/repair/labels.ts';
-import {deployedNow, lastOne, notSeen, ofAnomaly, writtenBy} from '../evidence.ts';
-import {scoreEvidence} from '../live-evidence.ts';
-import {scoreOf} from '../live-whole.ts';
-import {repairOption, rollbackOption} from '../options.ts';
-import type {Facts, Finding, Option, Row} from '../types.ts';
+import {buildDeployedEvidence, buildLatestRevisionEvidence, createUncheckedEvidence, buildAnomalyEvidence, buildWriterEvidence} from '../evidence.ts';
+import {buildMatchEvidence} from '../live-evidence.ts';
+import {getMatchScore} from '../live-whole.ts';
+import {buildRepairOption, buildRollbackOption} from '../options.ts';
+import type {Facts, Finding, Option, Rule} from '../types.ts';
 
-const codes: ReadonlySet<AnomalyCode> = new Set(['label-mismatch', 'several-deployed']);
+const mismatchCodes: ReadonlySet<AnomalyCode> = new Set(['label-mismatch', 'several-deployed']);
 
 /**
  * Offers a rollback to the deployed revision itself. A successful rollback supersedes every deployed revision (verified
  * on Helm 3 and 4).
  */
-const again = (facts: Facts): readonly Option[] => {
-	const deployed = deployedRevision(facts.history);
-	const to = deployed?.completed === true && deployed === lastRevision(facts.history) ? deployed.revision : null;
+const buildRedeployOptions = (facts: Facts): readonly Option[] => {
+	const deployed = getDeployedRevision(facts.history);
+	const to = deployed?.completed === true && deployed === getLastRevision(facts.history) ? deployed.revision : null;
 	return to === null
 		? []
-		: [rollbackOption(facts, {to, risk: 'medium', warning: 'Only the new revision stays deployed. This also resets live resources, so first check which revision is running.'})];
+		: [buildRollbackOption(facts, {to, risk: 'medium', warning: 'Only the new revision stays deployed. This also resets live resources, so first check which revision is running.'})];
 };
 
 /**
  * Whether every anomaly involves the latest revision and that revision is fully applied and ready. Only then is the
  * correct status known.
  */
-const isWhole = (facts: Facts, found: readonly Anomaly[]): boolean => {
-	const last = lastRevision(facts.history);
-	return last?.revision !== null && last?.revision !== undefined && last.status === 'deployed' && found.every(({revisions}) => revisions.includes(last.revision!)) && scoreOf(facts, last.revision)?.whole === 'yes';
+const isLatestConfirmedLive = (facts: Facts, anomalies: readonly Anomaly[]): boolean => {
+	const last = getLastRevision(facts.history);
+	return last?.revision !== null && last?.revision !== undefined && last.status === 'deployed' && anomalies.every(({revisions}) => revisions.includes(last.revision!)) && getMatchScore(facts, last.revision)?.whole === 'yes';
 };
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateRecordMismatch = (facts: Facts): Finding | null => {
 	const {history} = facts;
-	const found = history.anomalies.filter(({code}) => codes.has(code));
-	if (found.length === 0) {
+	const anomalies = history.anomalies.filter(({code}) => mismatchCodes.has(code));
+	if (anomalies.length === 0) {
 		return null;
 	}
 
-	const several = found.find(({code}) => code === 'several-deployed');
-	const last = lastRevision(history);
-	const isLive = isWhole(facts, found);
+	const multipleDeployed = anomalies.find(({code}) => code === 'several-deployed');
+	const last = getLastRevision(history);
+	const isLive = isLatestConfirmedLive(facts, anomalies);
 	return {
 		row: 'ledger-mismatch',
 		severity: 'warning',
 		confidence: 'certain',
-		title: several === undefined
-			? `Labels and body disagree in ${found.length === 1 ? 'a release record' : `${found.length} release records`}.`
-			: `${several.revisions.length} revisions are marked deployed: ${[...several.revisions].toSorted((a, b) => a - b).join(', ')}.`,
-		meaning: several === undefined
+		title: multipleDeployed === undefined
+			? `Labels and body disagree in ${anomalies.length === 1 ? 'a release record' : `${anomalies.length} release records`}.`
+			: `${multipleDeployed.revisions.length} revisions are marked deployed: ${[...multipleDeployed.revisions].toSorted((a, b) => a - b).join(', ')}.`,
+		meaning: multipleDeployed === undefined
 			? 'Helm finds records by label but reads their status from the body, so it behaves inconsistently.'
 			: 'Upgrades work, but supersede only the highest revision. The others stay marked deployed.',
 		evidence: [
-			...found.map(anomaly => ofAnomaly(anomaly)),
-			lastOne(last),
-			deployedNow(deployedRevision(history)),
-			...(last === null ? [] : writtenBy(last)),
-			...scoreEvidence(facts),
-			...(facts.drift.known ? [] : [notSeen('which revision is live', 'not read')]),
+			...anomalies.map(anomaly => buildAnomalyEvidence(anomaly)),
+			buildLatestRevisionEvidence(last),
+			buildDeployedEvidence(getDeployedRevision(history)),
+			...(last === null ? [] : buildWriterEvidence(last)),
+			...buildMatchEvidence(facts),
+			...(facts.drift.known ? [] : [createUncheckedEvidence('which revision is live', 'not read')]),
 		],
-		options: several === undefined
-			? labelsOffers(facts).map(({needs}) => repairOption(facts, {
+		options: multipleDeployed === undefined
+			? labelsOffers(facts).map(({needs}) => buildRepairOption(facts, {
 				fix: 'labels',
 				title: 'Make labels and body match',
 				effect: 'Makes the record\'s body, labels and name consistent.',
 				revision: null,
 				needs: needs === null ? null : `${needs}; helm-triage repair --fix=labels shows both`,
 			}))
-			: [...deployedOffers(facts).map(({title, needs}) => repairOption(facts, {
+			: [...deployedOffers(facts).map(({title, needs}) => buildRepairOption(facts, {
 				fix: 'deployed',
 				title,
 				effect: 'Keeps one revision deployed and marks the others superseded. Live resources do not change.',
 				revision: null,
 				needs,
-			})), ...again(facts)],
+			})), ...buildRedeployOptions(facts)],
 		recommended: isLive ? 'repair' : null,
 		avoid: [
 			'Do not edit labels manually: it silently changes the base revision of the next upgrade.',
@@ -82,11 +82,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const ledgerMismatch: Row = {
+export const recordMismatchRule: Rule = {
 	id: 'ledger-mismatch',
 	title: 'Inconsistent release records',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'A record\'s labels disagree with its body, usually after a manual edit, a script or a copy. Or several revisions are marked deployed, usually after two Helm clients ran at once.',
 		impact: 'Helm reads the lock from the record body but finds the deployed revision by label. An upgrade supersedes only the highest deployed revision.',
 		evidence: 'Compare the name, labels and body of each record. Check who last modified it and which revision best matches the live resources.',
@@ -94,5 +94,5 @@ export const ledgerMismatch: Row = {
 		dangerous: 'Editing only the label. Deleting the record of the running revision.',
 		sources: ['helm/helm issues 11705, 2941, 7274 and 5595', 'pkg/storage/storage.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateRecordMismatch,
 };

@@ -1,20 +1,20 @@
-import {deployedRevision, lastRevision, readByHelm} from '../../ledger/believed.ts';
+import {getDeployedRevision, getLastRevision, getRevisionsVisibleToHelm} from '../../ledger/believed.ts';
 import {isPending} from '../../ledger/status.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {counted} from '../../text/plural.ts';
-import {elsewhereEvidence} from '../elsewhere.ts';
-import {deployedNow, described, inRecord, notSeen, statusFor} from '../evidence.ts';
-import {upgradeOption} from '../options.ts';
-import {refusalEvidence, refusalOf} from '../refusal.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {formatCount} from '../../text/plural.ts';
+import {buildSameNameEvidence} from '../elsewhere.ts';
+import {buildDeployedEvidence, summarizeDescription, createRecordEvidence, createUncheckedEvidence, buildStatusAgeEvidence} from '../evidence.ts';
+import {buildUpgradeOption} from '../options.ts';
+import {buildFailureEvidence, findOperationFailure} from '../refusal.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
 /**
  * From this revision on, `upgrade --install` may mistake an older record for the latest, because Kubernetes lists
  * records by name (verified on Helm 3 and 4).
  */
-const misjudged = 10;
+const firstMisorderedRevision = 10;
 
-const holds = (last: Revision): string => {
+const describeNameConflict = (last: Revision): string => {
 	if (isPending(last.status)) {
 		return 'Resolve the pending operation first.';
 	}
@@ -24,16 +24,16 @@ const holds = (last: Revision): string => {
 		: 'Upgrade the existing release instead.';
 };
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateNameInUse = (facts: Facts): Finding | null => {
 	const {history} = facts;
-	const refusal = refusalOf(facts, 'name-in-use');
-	if (refusal === null) {
+	const failure = findOperationFailure(facts, 'name-in-use');
+	if (failure === null) {
 		return null;
 	}
 
-	const last = lastRevision(history);
-	const busy = last === null || isPending(last.status) || last.status === 'uninstalling';
-	const many = last?.status === 'uninstalled' && (last.revision ?? 0) >= misjudged;
+	const last = getLastRevision(history);
+	const isBusy = last === null || isPending(last.status) || last.status === 'uninstalling';
+	const mayBeMisordered = last?.status === 'uninstalled' && (last.revision ?? 0) >= firstMisorderedRevision;
 	return {
 		row: 'name-in-use',
 		severity: 'warning',
@@ -41,23 +41,23 @@ const judge = (facts: Facts): Finding | null => {
 		title: last === null ? 'Helm reported that the name is in use, but no such release exists here.' : `The release name is in use: revision ${last.revision} ${last.status === null ? 'has no status' : `is ${last.status}`}.`,
 		meaning: last === null
 			? 'The install ran in another namespace or cluster, or the release has since been removed.'
-			: `helm install rejects a name that has any release record in the namespace. ${holds(last)}`,
+			: `helm install rejects a name that has any release record in the namespace. ${describeNameConflict(last)}`,
 		evidence: [
-			...refusalEvidence(facts, refusal).filter(({where}) => where === refusal.where),
+			...buildFailureEvidence(facts, failure).filter(({where}) => where === failure.where),
 			...(last === null
-				? elsewhereEvidence(facts)
-				: [statusFor(last, facts), inRecord(last, described(last)), inRecord(null, `${counted(readByHelm(history).length, 'record')} with this release name`), deployedNow(deployedRevision(history))]),
-			notSeen('live resources from an earlier install', 'not read'),
+				? buildSameNameEvidence(facts)
+				: [buildStatusAgeEvidence(last, facts), createRecordEvidence(last, summarizeDescription(last)), createRecordEvidence(null, `${formatCount(getRevisionsVisibleToHelm(history).length, 'record')} with this release name`), buildDeployedEvidence(getDeployedRevision(history))]),
+			createUncheckedEvidence('live resources from an earlier install', 'not read'),
 		],
 		options: last === null
 			? []
 			: [{
-				...upgradeOption(many
+				...buildUpgradeOption(mayBeMisordered
 					? 'With ten or more revisions, Helm may mistake an older record for the latest and fail. If so, roll back to the last working revision.'
 					: `${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`, 'helm upgrade --install'),
-				...(busy && {needs: 'the unfinished operation resolved first (see its finding); then your chart and values'}),
+				...(isBusy && {needs: 'the unfinished operation resolved first (see its finding); then your chart and values'}),
 			}],
-		recommended: busy || many ? null : 'upgrade',
+		recommended: isBusy || mayBeMisordered ? null : 'upgrade',
 		avoid: [
 			'Do not delete the records to free the name while the resources exist: the next install may conflict with them.',
 			'Do not install under another name: both releases would claim the same resources.',
@@ -66,11 +66,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const nameInUse: Row = {
+export const nameInUseRule: Rule = {
 	id: 'name-in-use',
 	title: 'Release name in use',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'helm install failed because the namespace has a release record with this name. Failed, pending and uninstalled records count too. Helm stores nothing, so the error appears only in logs.',
 		impact: 'Nothing was changed. A pipeline that runs install instead of upgrade fails on every run.',
 		evidence: 'Check the status and age of all records with this name (helm list hides some on Helm 3), and look for resources from an earlier install.',
@@ -78,5 +78,5 @@ export const nameInUse: Row = {
 		dangerous: 'Deleting records while the resources exist. Installing under another name.',
 		sources: ['k3s-io/helm-controller issue 90', 'helm/helm issue 30487', 'pkg/action/install.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateNameInUse,
 };

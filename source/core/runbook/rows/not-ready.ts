@@ -1,61 +1,61 @@
 import type {Health} from '../../health/types.ts';
-import {lastRevision} from '../../ledger/believed.ts';
-import {ageOf} from '../../ledger/lock-clock.ts';
-import {millisecondsOf} from '../../ledger/times.ts';
-import {leavingOf} from '../../ownership/owner-of.ts';
-import {inRecord} from '../evidence.ts';
-import {notReady, objectName, reasonsNotReady, scoreEvidence} from '../live-evidence.ts';
-import {rollbackOption, upgradeOption} from '../options.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
+import {getAgeSeconds} from '../../ledger/lock-clock.ts';
+import {parseTimestamp} from '../../ledger/times.ts';
+import {getPendingDeletion} from '../../ownership/owner-of.ts';
+import {createRecordEvidence} from '../evidence.ts';
+import {findUnreadyResources, formatKindAndName, buildUnreadyEvidence, buildMatchEvidence} from '../live-evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
 /** A rollout counts as stuck after a Deployment's default `progressDeadlineSeconds`. */
-const rollout = 600;
+const rolloutDeadlineSeconds = 600;
 
 /** Drifted resources are reported by the `drift` rule instead. */
-const isEdited = (address: string, {drift}: Facts): boolean => drift.known && drift.value.report.objects.some(object => object.address === address && object.state !== 'equal');
+const hasDrifted = (address: string, {drift}: Facts): boolean => drift.known && drift.value.report.objects.some(object => object.address === address && object.state !== 'equal');
 
 /** A terminating resource and its pods look unchanged until its finalizers are removed. */
-const isLeaving = (address: string, {drift}: Facts): boolean => drift.known && drift.value.report.objects.some(object => object.address === address && leavingOf(object.live) !== null);
+const isTerminating = (address: string, {drift}: Facts): boolean => drift.known && drift.value.report.objects.some(object => object.address === address && getPendingDeletion(object.live) !== null);
 
 /** A progressing workload whose pods are all ready will either finish by itself or exceed its own deadline. */
 const isSettling = ({status, pods}: Health): boolean => status === 'progressing' && pods.length > 0 && pods.every(pod => pod.status === 'ready');
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateNotReady = (facts: Facts): Finding | null => {
 	const {history} = facts;
-	const last = lastRevision(history);
-	const objects = notReady(facts).filter(({address, health}) => !isEdited(address, facts) && (!isSettling(health) || isLeaving(address, facts)));
+	const last = getLastRevision(history);
+	const objects = findUnreadyResources(facts).filter(({address, health}) => !hasDrifted(address, facts) && (!isSettling(health) || isTerminating(address, facts)));
 	const [worst] = objects;
 	if (last?.status !== 'deployed' || worst === undefined) {
 		return null;
 	}
 
-	const age = ageOf(millisecondsOf(last.record.object.createdAt), facts.now);
-	const isStuck = objects.some(({health}) => health.status === 'failed') || (age !== null && age >= rollout);
+	const age = getAgeSeconds(parseTimestamp(last.record.object.createdAt), facts.now);
+	const isStuck = objects.some(({health}) => health.status === 'failed') || (age !== null && age >= rolloutDeadlineSeconds);
 	const {revision: to} = recommendRevision(history, facts.apis);
-	const many = objects.length === 1 ? `${objectName(worst)} is` : `${objects.length} resources are`;
-	const title = `Revision ${last.revision} is deployed, but ${many} not ready.`;
+	const subject = objects.length === 1 ? `${formatKindAndName(worst)} is` : `${objects.length} resources are`;
+	const title = `Revision ${last.revision} is deployed, but ${subject} not ready.`;
 	return {
 		row: 'not-ready',
 		severity: isStuck ? 'warning' : 'info',
 		confidence: 'likely',
 		title: title.length < 100 ? title : `Revision ${last.revision} is deployed, but a resource is not ready.`,
 		meaning: isStuck ? 'Helm reports success because it does not monitor resources after a deploy.' : 'The rollout may still be in progress.',
-		evidence: [...reasonsNotReady(facts), inRecord(last, 'deployed according to Helm'), ...scoreEvidence(facts)],
+		evidence: [...buildUnreadyEvidence(facts), createRecordEvidence(last, 'deployed according to Helm'), ...buildMatchEvidence(facts)],
 		options: [
-			upgradeOption(`Fix the problem that ${objectName(worst)} reports. If it is in the chart or values, upgrade with the fix.`),
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `This helps only if revision ${last.revision} caused the problem.`})]),
+			buildUpgradeOption(`Fix the problem that ${formatKindAndName(worst)} reports. If it is in the chart or values, upgrade with the fix.`),
+			...(to === null ? [] : [buildRollbackOption(facts, {to, risk: 'medium', warning: `This helps only if revision ${last.revision} caused the problem.`})]),
 		],
 		recommended: isStuck ? 'upgrade' : null,
 		avoid: ['Do not roll back until you know the cause: a rollback cannot fix a problem outside the release.'],
 	};
 };
 
-export const notReadyRow: Row = {
+export const notReadyRule: Rule = {
 	id: 'not-ready',
 	title: 'Deployed, but not ready',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'The latest revision is deployed, but some of its resources are not ready. Without --wait, Helm exits as soon as everything is applied, and it never checks again.',
 		impact: 'The service may be down or degraded while helm list shows deployed.',
 		evidence: 'For each resource that is not ready, check the status, events and recent logs of its least healthy pod.',
@@ -63,5 +63,5 @@ export const notReadyRow: Row = {
 		dangerous: 'Rolling back for a cause outside the release, such as a node, quota, PVC or database.',
 		sources: ['kstatus in kubernetes-sigs/cli-utils', 'verified on Helm 3.22.0 and 4.3.1: an upgrade without --wait reports deployed'],
 	},
-	judge,
+	evaluate: evaluateNotReady,
 };

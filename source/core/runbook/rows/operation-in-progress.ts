@@ -1,27 +1,27 @@
-import {lastRevision} from '../../ledger/believed.ts';
-import {effectiveTimeout} from '../../ledger/effective-timeout.ts';
-import {secondsToStale} from '../../ledger/judge-lock.ts';
-import {ageOf, isOverdue, staleThreshold} from '../../ledger/lock-clock.ts';
-import {millisecondsOf} from '../../ledger/times.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
+import {estimateEffectiveTimeout} from '../../ledger/effective-timeout.ts';
+import {getSecondsUntilStale} from '../../ledger/judge-lock.ts';
+import {getAgeSeconds, exceedsStaleThreshold, getStaleThresholdSeconds} from '../../ledger/lock-clock.ts';
+import {parseTimestamp} from '../../ledger/times.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {lastChange} from '../../ledger/writers.ts';
-import {lockTimeout} from '../../policy/lock-timeout.ts';
-import {span} from '../../text/times.ts';
-import {clientEvidence} from '../client-evidence.ts';
-import {inRecord, statusFor, writtenBy} from '../evidence.ts';
-import {hookEvidence, liveEvidence} from '../live-evidence.ts';
-import {signsOf} from '../lock-facts.ts';
-import {waitOption} from '../options.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {getLastModifiedTime} from '../../ledger/writers.ts';
+import {getLockPolicyTimeout} from '../../policy/lock-timeout.ts';
+import {formatShortDuration} from '../../text/times.ts';
+import {buildClientEvidence} from '../client-evidence.ts';
+import {createRecordEvidence, buildStatusAgeEvidence, buildWriterEvidence} from '../evidence.ts';
+import {buildHookEvidence, buildLiveEvidence} from '../live-evidence.ts';
+import {getLockActivity} from '../lock-facts.ts';
+import {buildWaitOption} from '../options.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const verbs: Readonly<Record<string, string>> = {
+const operationLabelsByStatus: Readonly<Record<string, string>> = {
 	'pending-install': 'The install',
 	'pending-upgrade': 'The upgrade',
 	'pending-rollback': 'The rollback',
 	uninstalling: 'The uninstall',
 };
 
-type Work = {
+type RunningOperation = {
 	readonly revision: Revision;
 	readonly since: number | null;
 	/** Seconds until the operation is considered stale. */
@@ -30,15 +30,15 @@ type Work = {
 	readonly seen: 'moves' | 'runs' | null;
 };
 
-const titleOf = ({now}: Facts, {revision, since, seen}: Work): string => {
-	const what = revision.status === 'uninstalling' ? 'The uninstall' : `${verbs[revision.status ?? ''] ?? 'The operation'} (revision ${revision.revision})`;
-	const age = ageOf(since, now);
-	const began = `${what} started ${age === null ? 'a short time' : span(age, 'sentence')} ago`;
-	return seen === null ? `${began} and may still be running.` : (seen === 'moves' ? `${began} and is still running.` : `${began}, and its client pod is still running.`);
+const formatInProgressTitle = ({now}: Facts, {revision, since, seen: activity}: RunningOperation): string => {
+	const subject = revision.status === 'uninstalling' ? 'The uninstall' : `${operationLabelsByStatus[revision.status ?? ''] ?? 'The operation'} (revision ${revision.revision})`;
+	const age = getAgeSeconds(since, now);
+	const prefix = `${subject} started ${age === null ? 'a short time' : formatShortDuration(age, 'sentence')} ago`;
+	return activity === null ? `${prefix} and may still be running.` : (activity === 'moves' ? `${prefix} and is still running.` : `${prefix}, and its client pod is still running.`);
 };
 
-const meaningOf = ({left, seen}: Work): string => {
-	switch (seen) {
+const formatInProgressAdvice = ({left: secondsUntilStale, seen: activity}: RunningOperation): string => {
+	switch (activity) {
 		case 'moves': {
 			return 'Wait for it to finish: the release changed while it was being watched.';
 		}
@@ -48,30 +48,30 @@ const meaningOf = ({left, seen}: Work): string => {
 		}
 
 		case null: {
-			return `Wait: it is considered stale in ${span(left, 'sentence')}. Helm writes nothing while it waits, so inactivity does not prove that it stopped.`;
+			return `Wait: it is considered stale in ${formatShortDuration(secondsUntilStale, 'sentence')}. Helm writes nothing while it waits, so inactivity does not prove that it stopped.`;
 		}
 	}
 };
 
-const finding = (facts: Facts, work: Work): Finding => {
-	const {revision, left, seen} = work;
+const buildInProgressFinding = (facts: Facts, operation: RunningOperation): Finding => {
+	const {revision, left: secondsUntilStale, seen: activity} = operation;
 	const isUninstall = revision.status === 'uninstalling';
-	const run = facts.ownRun.known ? facts.ownRun.value : null;
+	const run = facts.localRun.known ? facts.localRun.value : null;
 	return {
 		row: 'operation-in-progress',
 		severity: 'info',
-		confidence: run?.helm || signsOf(facts).moved?.byHelm === true ? 'certain' : 'likely',
-		title: run?.helm ? `The ${run.action} is still running as local Helm process ${run.helm.pid}.` : titleOf(facts, work),
-		meaning: run?.helm ? 'Wait for that process to exit, then run triage again to see its outcome.' : meaningOf(work),
+		confidence: run?.helm || getLockActivity(facts).moved?.byHelm === true ? 'certain' : 'likely',
+		title: run?.helm ? `The ${run.action} is still running as local Helm process ${run.helm.pid}.` : formatInProgressTitle(facts, operation),
+		meaning: run?.helm ? 'Wait for that process to exit, then run triage again to see its outcome.' : formatInProgressAdvice(operation),
 		evidence: [
-			statusFor(revision, facts),
-			inRecord(revision, `considered stale after ${span(staleThreshold(facts.staleAfter, effectiveTimeout(facts.history, lockTimeout(facts.policies, facts.history)).seconds), 'sentence')}`),
-			...writtenBy(revision),
-			...(isUninstall ? [] : [...liveEvidence(facts), ...hookEvidence(facts, revision)]),
-			...clientEvidence(facts, revision),
+			buildStatusAgeEvidence(revision, facts),
+			createRecordEvidence(revision, `considered stale after ${formatShortDuration(getStaleThresholdSeconds(facts.staleAfter, estimateEffectiveTimeout(facts.history, getLockPolicyTimeout(facts.policies, facts.history)).seconds), 'sentence')}`),
+			...buildWriterEvidence(revision),
+			...(isUninstall ? [] : [...buildLiveEvidence(facts), ...buildHookEvidence(facts, revision)]),
+			...buildClientEvidence(facts, revision),
 		],
-		options: [waitOption(
-			seen === null ? `${span(left, 'sentence')} more, or --client-dead REASON if you know that the client has exited` : 'the operation to finish',
+		options: [buildWaitOption(
+			activity === null ? `${formatShortDuration(secondsUntilStale, 'sentence')} more, or --client-dead REASON if you know that the client has exited` : 'the operation to finish',
 			'Either the Helm client finishes, or the operation becomes stale.',
 		)],
 		recommended: null,
@@ -81,38 +81,38 @@ const finding = (facts: Facts, work: Work): Finding => {
 	};
 };
 
-const judge = (facts: Facts): Finding | null => {
-	const last = lastRevision(facts.history);
+const evaluateOperationInProgress = (facts: Facts): Finding | null => {
+	const last = getLastRevision(facts.history);
 	if (last === null) {
 		return null;
 	}
 
 	if (facts.lock?.verdict === 'held') {
-		const signs = signsOf(facts);
-		return finding(facts, {
+		const signs = getLockActivity(facts);
+		return buildInProgressFinding(facts, {
 			revision: last,
-			since: millisecondsOf(facts.lock.since),
-			left: secondsToStale(facts.lock, {...facts, signs, policyTimeout: lockTimeout(facts.policies, facts.history)}, facts.history) ?? 0,
+			since: parseTimestamp(facts.lock.since),
+			left: getSecondsUntilStale(facts.lock, {...facts, signs, policyTimeout: getLockPolicyTimeout(facts.policies, facts.history)}, facts.history) ?? 0,
 			seen: signs.moved === null ? (signs.alive === null ? null : 'runs') : 'moves',
 		});
 	}
 
-	const since = lastChange(last.record.object);
-	return last.status !== 'uninstalling' || facts.clientDead !== null || isOverdue(since, facts) !== false
+	const since = getLastModifiedTime(last.record.object);
+	return last.status !== 'uninstalling' || facts.clientDead !== null || exceedsStaleThreshold(since, facts) !== false
 		? null
-		: finding(facts, {
+		: buildInProgressFinding(facts, {
 			revision: last,
 			since,
-			left: Math.max(0, staleThreshold(facts.staleAfter) - (ageOf(since, facts.now) ?? 0)),
+			left: Math.max(0, getStaleThresholdSeconds(facts.staleAfter) - (getAgeSeconds(since, facts.now) ?? 0)),
 			seen: null,
 		});
 };
 
-export const operationInProgress: Row = {
+export const operationInProgressRule: Rule = {
 	id: 'operation-in-progress',
 	title: 'An operation may be running',
 	severity: 'info',
-	words: {
+	page: {
 		meaning: 'The latest revision is pending or uninstalling, and a Helm client may still be working on it. It is newer than --stale-after or three times Helm\'s timeout, whichever is longer, or there are signs of activity: a change while it was watched, a write by Helm within the last timeout period, or a running client pod or local Helm process.',
 		impact: 'Helm rejects other upgrades until the operation finishes. This is the purpose of the lock.',
 		evidence: 'Check the record\'s age by the server\'s clock, Helm\'s latest write, and the hook Jobs. Watch for changes with --watch-for 20s. Find the pod, CI job, controller or colleague that started the operation.',
@@ -120,5 +120,5 @@ export const operationInProgress: Row = {
 		dangerous: 'Rolling back while the client is running: both commands succeed and leave two deployed revisions.',
 		sources: ['helm/helm issues 8987 and 11863', 'helm/helm pull request 7322', 'verified on Helm 3.22.0 and 4.3.1: a waiting client writes nothing'],
 	},
-	judge,
+	evaluate: evaluateOperationInProgress,
 };

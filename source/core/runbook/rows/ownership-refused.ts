@@ -1,13 +1,13 @@
 import type {ObjectOwner, OwnedObject} from '../../ownership/types.ts';
-import {adoptOption} from '../options.ts';
-import {refusalFinding, refusalOf, shortName, whatFailed} from '../refusal.ts';
-import {ownerName} from '../taken.ts';
-import type {Facts, Finding, Option, Row} from '../types.ts';
+import {buildAdoptOption} from '../options.ts';
+import {buildFailureFinding, findOperationFailure, formatResourceForTitle, formatFailedOperation} from '../refusal.ts';
+import {formatResourceOwner} from '../taken.ts';
+import type {Facts, Finding, Option, Rule} from '../types.ts';
 
 /** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
-type Whose = 'another' | 'nobody' | 'unknown';
+type ReportedOwner = 'another' | 'nobody' | 'unknown';
 
-const whoseOf = (text: string): Whose => {
+const parseReportedOwner = (text: string): ReportedOwner => {
 	if (/release-name" must equal|current value is/v.test(text)) {
 		return 'another';
 	}
@@ -15,35 +15,35 @@ const whoseOf = (text: string): Whose => {
 	return text.includes('missing key "meta.helm.sh/release-name"') ? 'nobody' : 'unknown';
 };
 
-const other = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
 
-const adopt = (facts: Facts, object: string, address: string | null): Option => adoptOption(facts, {
+const buildAdoptConflictOption = (facts: Facts, object: string, address: string | null): Option => buildAdoptOption(facts, {
 	objects: address === null ? [] : [address],
 	title: `Adopt ${object}`,
 	effect: 'Adds only Helm\'s ownership label and two annotations. The plan shows the current owner and blocks resources created by a controller. Afterward, upgrades overwrite the resource and an uninstall deletes it.',
 	needs: address === null ? 'the name of the resource, which the error does not include' : null,
 });
 
-const meanings: Readonly<Record<Whose, string>> = {
+const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
 	another: 'The resource has another release\'s ownership metadata. Adopting it would take it from that release.',
 	nobody: 'The resource has no Helm ownership metadata: a user, script or controller created it.',
 	unknown: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
 };
 
 /** Finds the conflicting live resource, if ownership was read. */
-const liveOf = ({ownership}: Facts, address: string | null): OwnedObject | null => ownership.known ? ownership.value.find(object => object.address === address) ?? null : null;
+const findConflictingResource = ({ownership}: Facts, address: string | null): OwnedObject | null => ownership.known ? ownership.value.find(object => object.address === address) ?? null : null;
 
-const lists: Readonly<Record<Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'], string>> = {
+const otherReleaseClauses: Readonly<Record<Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'], string>> = {
 	yes: 'whose latest revision includes it',
 	no: 'whose latest revision does not include it',
 	'no-release': 'which has no release records',
 	unknown: 'whose latest record was not read',
 };
 
-const ownerWords = ({owner}: OwnedObject): string => {
+const describeLiveOwner = ({owner}: OwnedObject): string => {
 	switch (owner.kind) {
 		case 'other-release': {
-			return `it has ownership metadata for ${ownerName(owner)}, ${lists[owner.lists]}`;
+			return `it has ownership metadata for ${formatResourceOwner(owner)}, ${otherReleaseClauses[owner.lists]}`;
 		}
 
 		case 'controller': {
@@ -69,10 +69,10 @@ const ownerWords = ({owner}: OwnedObject): string => {
 };
 
 /** Refines the finding with the live resource's owner. Adoption is never offered for a controller's resource. */
-const withLive = (finding: Finding, live: OwnedObject): Finding => {
+const refineWithLiveOwner = (finding: Finding, live: OwnedObject): Finding => {
 	const {owner, address} = live;
 	const evidence = [...finding.evidence.filter(({seen}) => seen), {
-		what: `live resource: ${ownerWords(live)}`, where: address, seen: owner.kind !== 'unknown', revision: null,
+		what: `live resource: ${describeLiveOwner(live)}`, where: address, seen: owner.kind !== 'unknown', revision: null,
 	}];
 	const mayAdopt = owner.kind === 'nobody' || owner.kind === 'unknown';
 	return {
@@ -85,38 +85,38 @@ const withLive = (finding: Finding, live: OwnedObject): Finding => {
 	};
 };
 
-const judge = (facts: Facts): Finding | null => {
-	const refusal = refusalOf(facts, 'ownership-refused');
-	if (refusal === null) {
+const evaluateOwnershipRefused = (facts: Facts): Finding | null => {
+	const failure = findOperationFailure(facts, 'ownership-refused');
+	if (failure === null) {
 		return null;
 	}
 
-	const what = whatFailed(refusal);
-	const object = shortName(refusal.said.object, 'a resource');
-	const whose = whoseOf(refusal.said.text);
-	const name = other.exec(refusal.said.text)?.groups?.['name'];
-	const found = refusalFinding(facts, refusal, {
-		title: `${what} failed: ${object} ${whose === 'another' && name !== undefined && name.length < 30 ? `belongs to release ${name}` : 'exists outside this release'}.`,
-		meaning: meanings[whose],
+	const operation = formatFailedOperation(failure);
+	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
+	const reportedOwner = parseReportedOwner(failure.parsed.text);
+	const name = owningReleasePattern.exec(failure.parsed.text)?.groups?.['name'];
+	const finding = buildFailureFinding(facts, failure, {
+		title: `${operation} failed: ${object} ${reportedOwner === 'another' && name !== undefined && name.length < 30 ? `belongs to release ${name}` : 'exists outside this release'}.`,
+		meaning: ownershipExplanations[reportedOwner],
 		needs: 'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), rename or move one from another release (helm-triage adopt lists the steps), or omit one that a controller owns',
 		effect: 'Helm creates or adopts the resource and continues.',
-		unseen: 'the owners of the live resource, and whether another release includes it',
-		first: whose === 'nobody' ? [adopt(facts, object, refusal.said.object)] : [],
-		recommended: whose === 'nobody' ? 'adopt' : null,
+		notChecked: 'the owners of the live resource, and whether another release includes it',
+		first: reportedOwner === 'nobody' ? [buildAdoptConflictOption(facts, object, failure.parsed.object)] : [],
+		recommended: reportedOwner === 'nobody' ? 'adopt' : null,
 		avoid: [
 			'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
 			'Do not delete and recreate a resource that stores data or serves traffic.',
 		],
 	});
-	const live = liveOf(facts, refusal.said.object);
-	return live === null ? found : withLive(found, live);
+	const live = findConflictingResource(facts, failure.parsed.object);
+	return live === null ? finding : refineWithLiveOwner(finding, live);
 };
 
-export const ownershipRefused: Row = {
+export const ownershipRefusedRule: Rule = {
 	id: 'ownership-refused',
 	title: 'Resource ownership conflict',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'A resource in the chart already exists, and its Helm ownership metadata is missing or names another release.',
 		impact: 'Helm rejects the operation or fails at this resource.',
 		evidence: 'Check the live resource\'s managed-by label, meta.helm.sh annotations, field managers and owner references, and whether the other release still includes it.',
@@ -124,5 +124,5 @@ export const ownershipRefused: Row = {
 		dangerous: 'Leaving --take-ownership on permanently. Deleting a PVC, Service or CRD to recreate it.',
 		sources: ['helm/helm issues 9125, 2730 and 31333', 'helm/helm pull request 13439', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateOwnershipRefused,
 };

@@ -1,16 +1,16 @@
-import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../../ledger/believed.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {completeIfDone} from '../complete.ts';
-import {ageInWords, inRecord} from '../evidence.ts';
-import {hookNames, openHooks, startedHooks} from '../hooks.ts';
-import {lockConfidence, lockEvidence} from '../lock-evidence.ts';
-import {markFailedOption, rollbackOption} from '../options.ts';
+import {offerMarkDeployed} from '../complete.ts';
+import {formatRevisionAge, createRecordEvidence} from '../evidence.ts';
+import {formatHookNames, filterUnfinishedHooks, findStartedHooks} from '../hooks.ts';
+import {getLockConfidence, buildLockEvidence} from '../lock-evidence.ts';
+import {buildMarkFailedOption, buildRollbackOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import {rollbackTarget} from '../rollback-target.ts';
-import type {Facts, Finding, Option, OptionId, Row} from '../types.ts';
-import {wayBackFrom} from '../way-back.ts';
+import {getRollbackTarget} from '../rollback-target.ts';
+import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
+import {assessRollbackRisk} from '../way-back.ts';
 
-type Try = {
+type RollbackRetry = {
 	/** The target revision, or null if there is no usable one. */
 	readonly to: number | null;
 	/** Why a retry is likely to fail, or null if no reason was found. */
@@ -18,80 +18,80 @@ type Try = {
 };
 
 /** Counts the pending rollbacks that no later revision has resolved. */
-const triesOf = ({history}: Facts): number => history.revisions.filter(({status, scar}) => status === 'pending-rollback' && scar === null).length;
+const countPendingRollbacks = ({history}: Facts): number => history.revisions.filter(({status, scar}) => status === 'pending-rollback' && scar === null).length;
 
 /** A retry is risky if a rollback hook started, an API was removed, or the rollback has already stalled twice. */
-const again = (facts: Facts, pending: Revision): Try => {
+const assessRollbackRetry = (facts: Facts, pending: Revision): RollbackRetry => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
 	if (to === null) {
 		return {to, against: null};
 	}
 
-	const hooks = startedHooks(facts.history, pending, ['pre-rollback', 'post-rollback']);
+	const hooks = findStartedHooks(facts.history, pending, ['pre-rollback', 'post-rollback']);
 	if (hooks.length > 0) {
-		return {to, against: `${hookNames(hooks)} may have run${openHooks(hooks).length === 0 ? '' : ', with no recorded completion'}: check the logs and fix the hook first, or the rollback will fail again.`};
+		return {to, against: `${formatHookNames(hooks)} may have run${filterUnfinishedHooks(hooks).length === 0 ? '' : ', with no recorded completion'}: check the logs and fix the hook first, or the rollback will fail again.`};
 	}
 
-	const {risk, warning} = wayBackFrom(facts, pending, to);
-	const tries = triesOf(facts);
-	return risk === 'high' ? {to, against: warning} : {to, against: tries > 1 ? `${tries} rollbacks are pending: the cause has not been fixed.` : null};
+	const {risk, warning} = assessRollbackRisk(facts, pending, to);
+	const attempts = countPendingRollbacks(facts);
+	return risk === 'high' ? {to, against: warning} : {to, against: attempts > 1 ? `${attempts} rollbacks are pending: the cause has not been fixed.` : null};
 };
 
-const waysOut = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
-	const {to, against} = again(facts, pending);
-	const deployed = deployedRevision(facts.history)?.revision ?? null;
-	const best = facts.lock?.verdict === 'final-write-lost' ? 'complete' : (to === null || against !== null ? 'mark-failed' : 'rollback');
+const buildPendingRollbackOptions = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
+	const {to, against: retryWarning} = assessRollbackRetry(facts, pending);
+	const deployed = getDeployedRevision(facts.history)?.revision ?? null;
+	const best = facts.lock?.verdict === 'final-write-lost' ? 'complete' : (to === null || retryWarning !== null ? 'mark-failed' : 'rollback');
 	const all = [
 		...(to === null
 			? []
-			: [rollbackOption(facts, {
+			: [buildRollbackOption(facts, {
 				to,
-				risk: against === null ? 'medium' : 'high',
-				warning: against ?? 'If either manifest uses a removed API, the rollback stays pending again. Preflight checks for that.',
+				risk: retryWarning === null ? 'medium' : 'high',
+				warning: retryWarning ?? 'If either manifest uses a removed API, the rollback stays pending again. Preflight checks for that.',
 			})]),
-		markFailedOption(facts, pending.revision, deployed),
-		...completeIfDone(facts, pending, deployed),
+		buildMarkFailedOption(facts, pending.revision, deployed),
+		...offerMarkDeployed(facts, pending, deployed),
 	];
 	return {options: [...all.filter(({id}) => id === best), ...all.filter(({id}) => id !== best)], best};
 };
 
-const titleOf = (facts: Facts, pending: Revision): string => {
-	const target = rollbackTarget(pending);
-	const what = `Rollback${target === null ? '' : ` to revision ${target}`}`;
-	const age = facts.clientDead === null ? ageInWords(pending, facts) : null;
+const formatPendingRollbackTitle = (facts: Facts, pending: Revision): string => {
+	const target = getRollbackTarget(pending);
+	const operation = `Rollback${target === null ? '' : ` to revision ${target}`}`;
+	const age = facts.clientDead === null ? formatRevisionAge(pending, facts) : null;
 	switch (facts.lock?.verdict) {
 		case 'cannot-tell': {
-			return `${what} is pending: it was interrupted or is still running.`;
+			return `${operation} is pending: it was interrupted or is still running.`;
 		}
 
 		case 'final-write-lost': {
-			return `${what} finished, but its status is still pending.`;
+			return `${operation} finished, but its status is still pending.`;
 		}
 
 		default: {
-			return `${what} did not finish${age === null ? '' : `: pending for ${age}`}.`;
+			return `${operation} did not finish${age === null ? '' : `: pending for ${age}`}.`;
 		}
 	}
 };
 
-const judge = (facts: Facts): Finding | null => {
+const evaluatePendingRollback = (facts: Facts): Finding | null => {
 	const {lock, history} = facts;
-	const pending = lastRevision(history);
+	const pending = getLastRevision(history);
 	if (lock === null || pending?.status !== 'pending-rollback' || lock.verdict === 'held' || lock.verdict === 'none') {
 		return null;
 	}
 
-	const {options, best} = waysOut(facts, pending);
-	const tries = triesOf(facts);
+	const {options, best} = buildPendingRollbackOptions(facts, pending);
+	const attempts = countPendingRollbacks(facts);
 	return {
 		row: 'pending-rollback',
 		severity: 'critical',
-		confidence: lockConfidence(lock, facts),
-		title: titleOf(facts, pending),
+		confidence: getLockConfidence(lock, facts),
+		title: formatPendingRollbackTitle(facts, pending),
 		meaning: `Helm rejects every upgrade of ${history.release.name}. Another rollback will also stay pending until the cause is fixed.`,
 		evidence: [
-			...lockEvidence(facts, lock, pending),
-			...(tries > 1 ? [inRecord(null, `${tries} rollbacks are pending: the cause has not been fixed`)] : []),
+			...buildLockEvidence(facts, lock, pending),
+			...(attempts > 1 ? [createRecordEvidence(null, `${attempts} rollbacks are pending: the cause has not been fixed`)] : []),
 		],
 		options,
 		recommended: lock.verdict === 'cannot-tell' ? null : best,
@@ -103,11 +103,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const pendingRollback: Row = {
+export const pendingRollbackRule: Rule = {
 	id: 'pending-rollback',
 	title: 'Rollback stuck pending',
 	severity: 'critical',
-	words: {
+	page: {
 		meaning: 'Helm creates the rollback revision before it builds any manifest, and does not clean it up. It stays pending-rollback if a manifest uses a removed API, a rollback hook fails, or the client is stopped (helm rollback does not handle signals).',
 		impact: 'Upgrades are rejected. The cluster runs the previous state or a partly applied target.',
 		evidence: 'Check whether every API in the latest and target manifests is still served, whether a rollback hook failed, how much of the target is applied, and which images are in use.',
@@ -115,5 +115,5 @@ export const pendingRollback: Row = {
 		dangerous: 'Retrying without fixing the cause. Running helm rollback without a revision, which picks the previous one. Deleting several release Secrets.',
 		sources: ['helm/helm issue 12516', 'kubermatic/kubermatic issue 13301', 'pkg/action/rollback.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluatePendingRollback,
 };

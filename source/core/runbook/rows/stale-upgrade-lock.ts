@@ -1,52 +1,52 @@
-import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../../ledger/believed.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {completeIfDone} from '../complete.ts';
-import {ageInWords} from '../evidence.ts';
-import {isUndecidedByWork, lockConfidence, lockEvidence} from '../lock-evidence.ts';
-import {markFailedOption, rollbackOption} from '../options.ts';
+import {offerMarkDeployed} from '../complete.ts';
+import {formatRevisionAge} from '../evidence.ts';
+import {isLiveStateInconclusive, getLockConfidence, buildLockEvidence} from '../lock-evidence.ts';
+import {buildMarkFailedOption, buildRollbackOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import type {Facts, Finding, Option, OptionId, Row} from '../types.ts';
-import {wayBackFrom} from '../way-back.ts';
+import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
+import {assessRollbackRisk} from '../way-back.ts';
 
-const ways = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
+const buildStaleLockOptions = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
-	const deployed = deployedRevision(facts.history)?.revision ?? null;
-	const caution = to === null ? null : wayBackFrom(facts, pending, to);
-	const best = caution === null || caution.risk === 'high' ? 'mark-failed' : 'rollback';
+	const deployed = getDeployedRevision(facts.history)?.revision ?? null;
+	const assessment = to === null ? null : assessRollbackRisk(facts, pending, to);
+	const best = assessment === null || assessment.risk === 'high' ? 'mark-failed' : 'rollback';
 	const all = [
-		...(to === null || caution === null ? [] : [rollbackOption(facts, {to, ...caution})]),
-		markFailedOption(facts, pending.revision, deployed),
-		...completeIfDone(facts, pending, deployed),
+		...(to === null || assessment === null ? [] : [buildRollbackOption(facts, {to, ...assessment})]),
+		buildMarkFailedOption(facts, pending.revision, deployed),
+		...offerMarkDeployed(facts, pending, deployed),
 	];
 	return {options: [...all.filter(({id}) => id === best), ...all.filter(({id}) => id !== best)], best};
 };
 
-const titleOf = (facts: Facts, pending: Revision): string => {
+const formatStaleLockTitle = (facts: Facts, pending: Revision): string => {
 	if (facts.lock?.verdict === 'cannot-tell') {
-		return isUndecidedByWork(facts.lock)
+		return isLiveStateInconclusive(facts.lock)
 			? `Upgrade to revision ${pending.revision} is pending: cannot determine whether it finished.`
 			: `Upgrade to revision ${pending.revision} is pending: it was interrupted or is still running.`;
 	}
 
-	const age = facts.clientDead === null ? ageInWords(pending, facts) : null;
+	const age = facts.clientDead === null ? formatRevisionAge(pending, facts) : null;
 	return `Upgrade to revision ${pending.revision} was interrupted${age === null ? '' : `: pending for ${age}`}.`;
 };
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateStaleUpgradeLock = (facts: Facts): Finding | null => {
 	const {lock, history} = facts;
-	const pending = lastRevision(history);
+	const pending = getLastRevision(history);
 	if (lock === null || pending?.status !== 'pending-upgrade' || (lock.verdict !== 'stale' && lock.verdict !== 'cannot-tell')) {
 		return null;
 	}
 
-	const {options, best} = ways(facts, pending);
+	const {options, best} = buildStaleLockOptions(facts, pending);
 	return {
 		row: 'stale-upgrade-lock',
 		severity: 'critical',
-		confidence: lockConfidence(lock, facts),
-		title: titleOf(facts, pending),
+		confidence: getLockConfidence(lock, facts),
+		title: formatStaleLockTitle(facts, pending),
 		meaning: `Helm rejects every upgrade of ${history.release.name} until this lock is cleared.`,
-		evidence: lockEvidence(facts, lock, pending),
+		evidence: buildLockEvidence(facts, lock, pending),
 		options,
 		recommended: lock.verdict === 'cannot-tell' ? null : best,
 		avoid: [
@@ -58,11 +58,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const staleUpgradeLock: Row = {
+export const staleUpgradeLockRule: Rule = {
 	id: 'stale-upgrade-lock',
 	title: 'Upgrade interrupted',
 	severity: 'critical',
-	words: {
+	page: {
 		meaning: 'Helm marks a revision pending-upgrade before it applies anything and updates the status at the end. The revision stays pending if the client is killed, loses its connection or its token expires.',
 		impact: 'Every further upgrade fails with "another operation (install/upgrade/rollback) is in progress". Helm checks only the latest revision, regardless of its age. The cluster may run the old revision, the new one or a mix.',
 		evidence: 'Check the record\'s age in server time and Helm\'s last write to the record, hooks and resources. Look for CI runner or controller pods from that time, and watch for activity with --watch-for 20s. Check the hook Jobs, how much of the manifest is applied, and which images are in use. A waiting client writes nothing, so only a terminated pod or your own confirmation proves that it has stopped.',
@@ -70,5 +70,5 @@ export const staleUpgradeLock: Row = {
 		dangerous: 'Rolling back while the client is running, which leaves two deployed revisions. Deleting the latest release Secret, which makes Helm lose track of what was applied. Changing only the status label, which has no effect.',
 		sources: ['helm/helm issues 7476, 8987, 4558 and 11863', 'helm/helm pull request 7322, which introduced the lock', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateStaleUpgradeLock,
 };

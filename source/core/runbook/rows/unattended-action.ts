@@ -1,8 +1,8 @@
-import {ownRunInWords} from '../../lock/own-run.ts';
-import {seenAt} from '../evidence.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {describeUnfinishedHelmRun} from '../../lock/own-run.ts';
+import {createEvidence} from '../evidence.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const judge = ({ownRun}: Facts): Finding | null => {
+const evaluateUnattendedAction = ({localRun: ownRun}: Facts): Finding | null => {
 	if (!ownRun.known || !ownRun.value?.outcome) {
 		return null;
 	}
@@ -15,8 +15,8 @@ const judge = ({ownRun}: Facts): Finding | null => {
 		title: `The last ${action} ${result === 'interrupted' ? 'reported no result' : result} after helm-triage had exited.`,
 		meaning: message,
 		evidence: [
-			seenAt(ownRunInWords(ownRun.value), 'local journal'),
-			...logFile === null ? [] : [seenAt(`Helm's output is in ${logFile}`, 'local journal')],
+			createEvidence(describeUnfinishedHelmRun(ownRun.value), 'local journal'),
+			...logFile === null ? [] : [createEvidence(`Helm's output is in ${logFile}`, 'local journal')],
 		],
 		options: [],
 		recommended: null,
@@ -25,11 +25,11 @@ const judge = ({ownRun}: Facts): Finding | null => {
 };
 
 /** Reports the outcome of a Helm process that outlived the helm-triage that started it. */
-export const unattendedAction: Row = {
+export const unattendedActionRule: Rule = {
 	id: 'unattended-action',
 	title: 'An action ended unattended',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'helm-triage was killed or lost its terminal during a rollback or uninstall. Helm kept running and has since exited.',
 		impact: 'Nobody saw the result. If Helm failed before it wrote a revision, the release history shows no trace of the attempt.',
 		evidence: 'The journal and the saved Helm output on this machine. Shown for 24 hours, or until the next action or deploy.',
@@ -37,5 +37,5 @@ export const unattendedAction: Row = {
 		dangerous: 'Assuming that the action completed because it was confirmed.',
 		sources: ['docs/safety.md'],
 	},
-	judge,
+	evaluate: evaluateUnattendedAction,
 };

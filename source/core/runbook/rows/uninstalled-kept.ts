@@ -1,34 +1,34 @@
-import {lastRevision} from '../../ledger/believed.ts';
-import {described, inRecord, notSeen, writtenBy} from '../evidence.ts';
-import {rollbackOption, upgradeOption} from '../options.ts';
+import {getLastRevision} from '../../ledger/believed.ts';
+import {summarizeDescription, createRecordEvidence, createUncheckedEvidence, buildWriterEvidence} from '../evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
 /**
  * From this revision on, `upgrade --install` mistakes an older record for the latest, because Kubernetes lists records
  * by name (verified on Helm 3 and 4).
  */
-const misjudged = 10;
+const firstTwoDigitRevision = 10;
 
-const judge = (facts: Facts): Finding | null => {
+const evaluateUninstalledKept = (facts: Facts): Finding | null => {
 	const {history} = facts;
-	const last = lastRevision(history);
+	const last = getLastRevision(history);
 	if (last?.status !== 'uninstalled') {
 		return null;
 	}
 
 	const {revision: to, why} = recommendRevision(history, facts.apis);
-	const many = (last.revision ?? 0) >= misjudged;
+	const mayBeMisordered = (last.revision ?? 0) >= firstTwoDigitRevision;
 	return {
 		row: 'uninstalled-kept',
 		severity: 'info',
 		confidence: 'certain',
 		title: 'The release was uninstalled and its history kept.',
 		meaning: 'This is not an error, but a plain helm upgrade or helm install with this name will fail.',
-		evidence: [inRecord(last, `uninstalled: ${described(last)}`), ...writtenBy(last), notSeen('resources retained by the keep policy', 'not read')],
+		evidence: [createRecordEvidence(last, `uninstalled: ${summarizeDescription(last)}`), ...buildWriterEvidence(last), createUncheckedEvidence('resources retained by the keep policy', 'not read')],
 		options: [
-			...(to === null ? [] : [rollbackOption(facts, {to, risk: 'medium', warning: `This restores the release (${why}) and recreates the deleted resources.`})]),
-			upgradeOption(many
+			...(to === null ? [] : [buildRollbackOption(facts, {to, risk: 'medium', warning: `This restores the release (${why}) and recreates the deleted resources.`})]),
+			buildUpgradeOption(mayBeMisordered
 				? 'Reinstalls the chart. With ten or more revisions, Helm may mistake an older record for the latest and fail.'
 				: 'Reinstalls the chart and continues the revision numbers.', 'helm upgrade --install'),
 		],
@@ -37,11 +37,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const uninstalledKept: Row = {
+export const uninstalledKeptRule: Rule = {
 	id: 'uninstalled-kept',
 	title: 'Uninstalled, history kept',
 	severity: 'info',
-	words: {
+	page: {
 		meaning: 'The release was uninstalled with --keep-history. Its resources were deleted, but its records remain.',
 		impact: 'A plain upgrade fails with "has no deployed releases", and a plain install with "cannot re-use a name that is still in use".',
 		evidence: 'The latest revision has status uninstalled. Resources with the keep policy may still exist.',
@@ -49,5 +49,5 @@ export const uninstalledKept: Row = {
 		dangerous: 'Expecting a rollback to restore data: the chart\'s PVCs were deleted.',
 		sources: ['helm/helm issues 5595 and 10550', 'pkg/action/uninstall.go and cmd/helm/upgrade.go', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateUninstalledKept,
 };

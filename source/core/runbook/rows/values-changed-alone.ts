@@ -1,17 +1,17 @@
-import {printPath} from '../../drift/path.ts';
-import {changedAlone} from '../alone.ts';
-import {lastUpgrade} from '../base.ts';
-import {differing} from '../differing.ts';
-import {inRecord} from '../evidence.ts';
-import type {Facts, Finding, Row} from '../types.ts';
+import {formatFieldPath} from '../../drift/path.ts';
+import {findSingleChange} from '../alone.ts';
+import {findLastUpgrade} from '../base.ts';
+import {findChangedValuePaths} from '../differing.ts';
+import {createRecordEvidence} from '../evidence.ts';
+import type {Facts, Finding, Rule} from '../types.ts';
 
-const judge = ({history}: Facts): Finding | null => {
-	const step = lastUpgrade(history);
-	if (step === null || changedAlone(step) !== 'values') {
+const evaluateOnlyValuesChanged = ({history}: Facts): Finding | null => {
+	const upgrade = findLastUpgrade(history);
+	if (upgrade === null || findSingleChange(upgrade) !== 'values') {
 		return null;
 	}
 
-	const {before, after} = step;
+	const {before, after} = upgrade;
 	return {
 		row: 'values-changed-alone',
 		severity: 'info',
@@ -19,8 +19,8 @@ const judge = ({history}: Facts): Finding | null => {
 		title: `Only values changed between revisions ${before.revision.revision} and ${after.revision.revision}.`,
 		meaning: 'The chart is unchanged, so check the changed values.',
 		evidence: [
-			...differing(before.release.config, after.release.config).map(path => inRecord(after.revision, `${printPath(path)}: changed since revision ${before.revision.revision}`)),
-			inRecord(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? ''} is unchanged`),
+			...findChangedValuePaths(before.release.config, after.release.config).map(path => createRecordEvidence(after.revision, `${formatFieldPath(path)}: changed since revision ${before.revision.revision}`)),
+			createRecordEvidence(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? ''} is unchanged`),
 		],
 		options: [],
 		recommended: null,
@@ -28,11 +28,11 @@ const judge = ({history}: Facts): Finding | null => {
 	};
 };
 
-export const valuesChangedAlone: Row = {
+export const onlyValuesChangedRule: Rule = {
 	id: 'values-changed-alone',
 	title: 'Only values changed',
 	severity: 'info',
-	words: {
+	page: {
 		meaning: 'The latest revision has the same chart and version as the last successful one, but different values. This is context for another finding, not a problem by itself.',
 		impact: 'If the upgrade failed, the likely cause is one of the changed values.',
 		evidence: 'Diff the user-supplied values of the two revisions.',
@@ -40,5 +40,5 @@ export const valuesChangedAlone: Row = {
 		dangerous: 'Changing the chart version while you investigate the values, which makes the cause harder to isolate.',
 		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateOnlyValuesChanged,
 };

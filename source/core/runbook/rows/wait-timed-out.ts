@@ -1,38 +1,38 @@
-import {deployedRevision, lastRevision} from '../../ledger/believed.ts';
+import {getDeployedRevision, getLastRevision} from '../../ledger/believed.ts';
 import type {Revision} from '../../ledger/types.ts';
-import {deployedNow, described, inRecord, notSeen, writtenBy} from '../evidence.ts';
-import {hookNames, startedHooks} from '../hooks.ts';
-import {notReady, objectName, reasonsNotReady, scoreEvidence} from '../live-evidence.ts';
-import {scoreOf} from '../live-whole.ts';
-import {rollbackOption, upgradeOption} from '../options.ts';
+import {buildDeployedEvidence, summarizeDescription, createRecordEvidence, createUncheckedEvidence, buildWriterEvidence} from '../evidence.ts';
+import {formatHookNames, findStartedHooks} from '../hooks.ts';
+import {findUnreadyResources, formatKindAndName, buildUnreadyEvidence, buildMatchEvidence} from '../live-evidence.ts';
+import {getMatchScore} from '../live-whole.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import {recommendRevision} from '../recommend.ts';
-import type {Facts, Finding, Option, Row} from '../types.ts';
+import type {Facts, Finding, Option, Rule} from '../types.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
-const timeout = /timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|not ready\. status:/iv;
+const timeoutPattern = /timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|not ready\. status:/iv;
 
 /** A hook timeout produces the same errors, with one of these prefixes. */
-const ofHook = /hooks failed:|failed (?:pre|post)-/iv;
+const hookFailurePattern = /hooks failed:|failed (?:pre|post)-/iv;
 
-const waits = ({description}: Revision): boolean => description !== null && timeout.test(description) && !ofHook.test(description);
+const isWaitTimeout = ({description}: Revision): boolean => description !== null && timeoutPattern.test(description) && !hookFailurePattern.test(description);
 
-const rollbacks = (facts: Facts, last: Revision): readonly Option[] => {
+const buildTimeoutRollbackOptions = (facts: Facts, last: Revision): readonly Option[] => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
-	const hooks = startedHooks(facts.history, last, ['pre-upgrade', 'pre-rollback']);
+	const hooks = findStartedHooks(facts.history, last, ['pre-upgrade', 'pre-rollback']);
 	return to === null
 		? []
-		: [rollbackOption(facts, {
+		: [buildRollbackOption(facts, {
 			to,
 			risk: hooks.length > 0 ? 'high' : 'medium',
-			warning: hooks.length === 0 ? null : `${hookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+			warning: hooks.length === 0 ? null : `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
 		})];
 };
 
-type Told = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
+type TimeoutSummary = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
 
-const tell = (facts: Facts, last: Revision): Told => {
-	const score = scoreOf(facts, last.revision);
-	const [worst, ...others] = notReady(facts);
+const describeTimeout = (facts: Facts, last: Revision): TimeoutSummary => {
+	const score = getMatchScore(facts, last.revision);
+	const [worst, ...others] = findUnreadyResources(facts);
 	if (score === null) {
 		return {
 			title: `Timed out waiting for revision ${last.revision}.`,
@@ -54,7 +54,7 @@ const tell = (facts: Facts, last: Revision): Told => {
 	if (worst !== undefined) {
 		return {
 			title: `Timed out waiting for revision ${last.revision}: ${others.length === 0 ? '1 resource is' : `${others.length + 1} resources are`} not ready.`,
-			meaning: `Check ${objectName(worst)} first. A failed revision does not block upgrades.`,
+			meaning: `Check ${formatKindAndName(worst)} first. A failed revision does not block upgrades.`,
 			confidence: 'likely',
 			recommended: 'upgrade',
 		};
@@ -68,27 +68,27 @@ const tell = (facts: Facts, last: Revision): Told => {
 	};
 };
 
-const judge = (facts: Facts): Finding | null => {
-	const last = lastRevision(facts.history);
-	if (last?.status !== 'failed' || !waits(last)) {
+const evaluateWaitTimedOut = (facts: Facts): Finding | null => {
+	const last = getLastRevision(facts.history);
+	if (last?.status !== 'failed' || !isWaitTimeout(last)) {
 		return null;
 	}
 
 	return {
 		row: 'wait-timed-out',
 		severity: 'warning',
-		...tell(facts, last),
+		...describeTimeout(facts, last),
 		evidence: [
-			...reasonsNotReady(facts),
-			inRecord(last, `failed: ${described(last)}`),
-			deployedNow(deployedRevision(facts.history)),
-			...writtenBy(last),
-			...scoreEvidence(facts),
-			...(facts.drift.known ? [] : [notSeen(`whether revision ${last.revision} is applied and ready`, 'not read')]),
+			...buildUnreadyEvidence(facts),
+			createRecordEvidence(last, `failed: ${summarizeDescription(last)}`),
+			buildDeployedEvidence(getDeployedRevision(facts.history)),
+			...buildWriterEvidence(last),
+			...buildMatchEvidence(facts),
+			...(facts.drift.known ? [] : [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			upgradeOption('Fix the resources that are not ready, then retry the upgrade. Hooks run again, and manual edits are reverted or cause conflicts.'),
-			...rollbacks(facts, last),
+			buildUpgradeOption('Fix the resources that are not ready, then retry the upgrade. Hooks run again, and manual edits are reverted or cause conflicts.'),
+			...buildTimeoutRollbackOptions(facts, last),
 		],
 		avoid: [
 			'Do not roll back just because the status is failed: the new revision often becomes ready after a timeout.',
@@ -97,11 +97,11 @@ const judge = (facts: Facts): Finding | null => {
 	};
 };
 
-export const waitTimedOut: Row = {
+export const waitTimedOutRule: Rule = {
 	id: 'wait-timed-out',
 	title: 'Timed out waiting for resources',
 	severity: 'warning',
-	words: {
+	page: {
 		meaning: 'Helm applied everything, but the resources did not become ready within --timeout. The revision stays failed even if they become ready later.',
 		impact: 'The new revision is applied but may be only partly ready. A failed revision does not block upgrades.',
 		evidence: 'Check which resources are still not ready and why: pod status, events, a missing image or a Pending PVC. The failed revision may have become ready since.',
@@ -109,5 +109,5 @@ export const waitTimedOut: Row = {
 		dangerous: 'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision. Raising client rate limits for an ordinary timeout.',
 		sources: ['helm/helm issues 12154, 30735, 31824 and 32615', 'pkg/kube of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
-	judge,
+	evaluate: evaluateWaitTimedOut,
 };

@@ -1,36 +1,36 @@
 import type {SavedPlan} from '../../../core/plan/saved-plan.ts';
-import {actEnd} from '../../../core/report/acts.ts';
-import type {OwnBackup} from '../../../core/report/own-backup.ts';
-import {counted} from '../../../core/text/plural.ts';
-import {ago} from '../../../core/text/times.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import type {Verb} from '../../keys/table.ts';
+import {formatAuditResult} from '../../../core/report/acts.ts';
+import type {LocalBackup} from '../../../core/report/own-backup.ts';
+import {formatCount} from '../../../core/text/plural.ts';
+import {formatAge} from '../../../core/text/times.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {Intent} from '../../state/intent.ts';
-import {follow, notLoaded, type Loading} from '../../state/loading.ts';
+import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {releaseCrumbs, type Screen} from '../../state/screen.ts';
-import {atTop, moveCursor, settle, type ListPosition} from '../../state/scroll.ts';
-import {onListVerb} from '../../state/short-list.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {said, type SaidModel} from '../../state/text-model.ts';
+import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import {initialListPosition, moveCursor, clampListPosition, type ListPosition} from '../../state/scroll.ts';
+import {handleListCommand} from '../../state/short-list.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {createNotice, type NoticeModel} from '../../state/text-model.ts';
 
 /** A null `release` lists the backups of all releases in the cluster. */
 type BackupsState = {
 	readonly kind: 'backups';
 	readonly release: ReleaseName | null;
-	readonly listed: Loading<readonly OwnBackup[]>;
+	readonly listed: LoadState<readonly LocalBackup[]>;
 	readonly position: ListPosition;
 };
 
 /** Reserves rows for the headings and the details of the selected backup. */
-const listRows = (height: number): number => Math.max(height - 7, 1);
+const getBackupListHeight = (height: number): number => Math.max(height - 7, 1);
 
-const backupAtCursor = ({listed, position}: BackupsState): OwnBackup | null => listed.value?.[position.cursor] ?? null;
+const getSelectedBackup = ({listed, position}: BackupsState): LocalBackup | null => listed.value?.[position.cursor] ?? null;
 
 /** Returns null if the backup may be restorable. The undo plan makes the final check. */
-const whyNotPutBack = ({plan}: OwnBackup): string | null => {
+const getRestoreDisabledReason = ({plan}: LocalBackup): string | null => {
 	if (plan === null) {
 		return 'the saved plan is unreadable, but the backup files still exist';
 	}
@@ -38,72 +38,72 @@ const whyNotPutBack = ({plan}: OwnBackup): string | null => {
 	return plan.writes.length === 0 ? 'Helm applied this change; use an upgrade or rollback instead' : null;
 };
 
-const backupsBindings = (state: BackupsState): readonly Binding[] => {
-	const backup = backupAtCursor(state);
-	const nothing = backup === null ? 'no backup is selected' : null;
-	const why = backup === null ? nothing : whyNotPutBack(backup);
+const getBackupsBindings = (state: BackupsState): readonly Binding[] => {
+	const backup = getSelectedBackup(state);
+	const noSelectionReason = backup === null ? 'no backup is selected' : null;
+	const disabledReason = backup === null ? noSelectionReason : getRestoreDisabledReason(backup);
 	return [
-		...moving,
-		bind('open', {hint: why === null ? 'preview' : false, label: 'plan to restore what helm-triage changed', unavailable: why}),
-		bind('copy', {hint: nothing === null ? 'copy ID' : false, label: 'copy the backup ID', unavailable: nothing}),
+		...navigationBindings,
+		bind('open', {hint: disabledReason === null ? 'preview' : false, label: 'plan to restore what helm-triage changed', unavailable: disabledReason}),
+		bind('copy', {hint: noSelectionReason === null ? 'copy ID' : false, label: 'copy the backup ID', unavailable: noSelectionReason}),
 		bind('reload'),
 		bind('back', {hint: true}),
 	];
 };
 
-type Next = Outcome<BackupsState>;
+type BackupsUpdate = ScreenUpdate<BackupsState>;
 
-const reading = ({release}: BackupsState): EffectRequest => ({
+const requestBackups = ({release}: BackupsState): EffectRequest => ({
 	use: 'list-backups', key: 'backups', mode: 'latest', input: {release},
 });
 
-const putBack = (state: BackupsState): Intent | null => {
-	const backup = backupAtCursor(state);
+const openRestorePlan = (state: BackupsState): Intent | null => {
+	const backup = getSelectedBackup(state);
 	const release = backup?.plan?.release ?? null;
-	return backup === null || release === null || whyNotPutBack(backup) !== null
+	return backup === null || release === null || getRestoreDisabledReason(backup) !== null
 		? null
 		: {
-			kind: 'open-plan', release: {namespace: release.namespace, name: release.name}, goal: {kind: 'undo', backup: backup.id}, word: null,
+			kind: 'open-plan', release: {namespace: release.namespace, name: release.name}, actionRequest: {kind: 'undo', backup: backup.id}, clientDeadOverride: null,
 		};
 };
 
-const onVerb = (state: BackupsState, verb: Verb, {height}: Surroundings): Next => {
-	const moved = moveCursor(state.position, verb, state.listed.value?.length ?? 0, listRows(height));
+const handleBackupsCommand = (state: BackupsState, verb: KeyCommand, {height}: ScreenContext): BackupsUpdate => {
+	const moved = moveCursor(state.position, verb, state.listed.value?.length ?? 0, getBackupListHeight(height));
 	return moved === null
-		? onListVerb(state, verb, {opens: putBack(state), text: backupAtCursor(state)?.id ?? null, reading: reading(state)})
-		: next({...state, position: moved});
+		? handleListCommand(state, verb, {opens: openRestorePlan(state), text: getSelectedBackup(state)?.id ?? null, reading: requestBackups(state)})
+		: nextState({...state, position: moved});
 };
 
-const updateBackups = (state: BackupsState, event: ScreenEvent, surroundings: Surroundings): Next => {
+const updateBackups = (state: BackupsState, event: ScreenEvent, context: ScreenContext): BackupsUpdate => {
 	switch (event.kind) {
 		case 'opened':
 		case 'changed': {
-			return next(state, [reading(state)]);
+			return nextState(state, [requestBackups(state)]);
 		}
 
 		case 'effect': {
 			if (event.event.use !== 'list-backups') {
-				return next(state);
+				return nextState(state);
 			}
 
 			// Keep the same backup selected if new ones were added.
-			const chosen = backupAtCursor(state)?.id ?? null;
-			const listed = follow(state.listed, event.event.report, surroundings.now);
-			const at = chosen === null ? -1 : listed.value?.findIndex(({id}) => id === chosen) ?? -1;
-			return next({...state, listed, position: settle(at === -1 ? state.position : {...state.position, cursor: at}, listed.value?.length ?? 0, listRows(surroundings.height))});
+			const selectedId = getSelectedBackup(state)?.id ?? null;
+			const listed = applyEffectReport(state.listed, event.event.report, context.now);
+			const selectedIndex = selectedId === null ? -1 : listed.value?.findIndex(({id}) => id === selectedId) ?? -1;
+			return nextState({...state, listed, position: clampListPosition(selectedIndex === -1 ? state.position : {...state.position, cursor: selectedIndex}, listed.value?.length ?? 0, getBackupListHeight(context.height))});
 		}
 
 		case 'verb': {
-			return onVerb(state, event.verb, surroundings);
+			return handleBackupsCommand(state, event.verb, context);
 		}
 
 		case 'resized': {
-			return next({...state, position: settle(state.position, state.listed.value?.length ?? 0, listRows(surroundings.height))});
+			return nextState({...state, position: clampListPosition(state.position, state.listed.value?.length ?? 0, getBackupListHeight(context.height))});
 		}
 
 		case 'answer':
 		case 'filtered': {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
@@ -115,12 +115,12 @@ export type BackupRowModel = {
 	readonly action: string;
 	readonly ended: string;
 	readonly tone: Tone;
-	readonly putBack: string;
+	readonly restoreStatus: string;
 	readonly open: boolean;
 	readonly current: boolean;
 };
 
-export type ListModel = {
+export type BackupListModel = {
 	readonly kind: 'list';
 	readonly title: string;
 	readonly where: string;
@@ -131,13 +131,13 @@ export type ListModel = {
 	readonly detail: readonly string[];
 };
 
-export type BackupsModel = {readonly kind: 'backups'; readonly body: ListModel | SaidModel};
+export type BackupsModel = {readonly kind: 'backups'; readonly body: BackupListModel | NoticeModel};
 
-const unknown = '·';
+const unknownCell = '·';
 
-const endTone = (end: string | null): Tone => end === 'succeeded' ? 'fine' : (end === null ? 'attention' : 'bad');
+const getResultTone = (result: string | null): Tone => result === 'succeeded' ? 'fine' : (result === null ? 'attention' : 'bad');
 
-const putBackWords = (backup: OwnBackup): string => {
+const formatRestorability = (backup: LocalBackup): string => {
 	const {plan} = backup;
 	if (plan === null) {
 		return 'manually: plan is unreadable';
@@ -148,78 +148,78 @@ const putBackWords = (backup: OwnBackup): string => {
 	}
 
 	// Undoing an uninstall restores the release records but not the resources.
-	return plan.action === 'uninstall' ? 'release records only' : `yes: ${counted(plan.writes.length, 'write')}`;
+	return plan.action === 'uninstall' ? 'release records only' : `yes: ${formatCount(plan.writes.length, 'write')}`;
 };
 
-const rowModel = (backup: OwnBackup, now: number, current: boolean): BackupRowModel => {
+const toBackupRow = (backup: LocalBackup, now: number, current: boolean): BackupRowModel => {
 	const {act, plan} = backup;
 	return {
-		when: act === null ? unknown : ago(Date.parse(act.began), now, 'sentence'),
-		release: plan === null ? unknown : `${plan.release.namespace}/${plan.release.name}`,
-		action: plan?.action ?? unknown,
-		ended: act === null ? unknown : act.result ?? 'interrupted',
-		tone: act === null ? 'quiet' : endTone(act.result),
-		putBack: putBackWords(backup),
-		open: whyNotPutBack(backup) === null,
+		when: act === null ? unknownCell : formatAge(Date.parse(act.began), now, 'sentence'),
+		release: plan === null ? unknownCell : `${plan.release.namespace}/${plan.release.name}`,
+		action: plan?.action ?? unknownCell,
+		ended: act === null ? unknownCell : act.result ?? 'interrupted',
+		tone: act === null ? 'quiet' : getResultTone(act.result),
+		restoreStatus: formatRestorability(backup),
+		open: getRestoreDisabledReason(backup) === null,
 		current,
 	};
 };
 
-const sentence = (text: string): string => `${text}${text.endsWith('.') ? '' : '.'}`;
+const ensureFinalPeriod = (text: string): string => `${text}${text.endsWith('.') ? '' : '.'}`;
 
-const most = 3;
+const maxListedWrites = 3;
 
-const writesIn = ({writes}: SavedPlan): string => [
-	...writes.slice(0, most).map(({operation, object}) => `${operation} ${object}`),
-	...writes.length > most ? [counted(writes.length - most, 'more write')] : [],
+const formatSavedWrites = ({writes}: SavedPlan): string => [
+	...writes.slice(0, maxListedWrites).map(({operation, object}) => `${operation} ${object}`),
+	...writes.length > maxListedWrites ? [formatCount(writes.length - maxListedWrites, 'more write')] : [],
 ].join(', ');
 
-const detailOf = (backup: OwnBackup): readonly string[] => {
+const formatBackupDetails = (backup: LocalBackup): readonly string[] => {
 	const {id, act, records, plan} = backup;
-	const why = whyNotPutBack(backup);
+	const disabledReason = getRestoreDisabledReason(backup);
 	return [
-		`${id}: ${counted(records, 'record')} saved${plan === null || plan.writes.length === 0 ? '' : `; then ${writesIn(plan)}`}`,
-		act === null ? 'The local journal has no entry for this backup.' : `${act.began}${act.person === null ? '' : ` by ${act.person}`}: ${actEnd(act)}${act.about === null ? '' : `, ${act.about}`}`,
-		why === null ? 'It can be restored only if the release records have not changed since the action.' : sentence(`Cannot restore: ${why}`),
+		`${id}: ${formatCount(records, 'record')} saved${plan === null || plan.writes.length === 0 ? '' : `; then ${formatSavedWrites(plan)}`}`,
+		act === null ? 'The local journal has no entry for this backup.' : `${act.began}${act.person === null ? '' : ` by ${act.person}`}: ${formatAuditResult(act)}${act.about === null ? '' : `, ${act.about}`}`,
+		disabledReason === null ? 'It can be restored only if the release records have not changed since the action.' : ensureFinalPeriod(`Cannot restore: ${disabledReason}`),
 	];
 };
 
-const whereOf = ({position}: BackupsState, count: number, rows: number): string => count <= rows ? counted(count, 'backup') : `${position.cursor + 1} of ${count} backups`;
+const formatBackupPosition = ({position}: BackupsState, count: number, rows: number): string => count <= rows ? formatCount(count, 'backup') : `${position.cursor + 1} of ${count} backups`;
 
-const selectBackups = (state: BackupsState, {now, height}: Pick<Surroundings, 'now' | 'height'>): BackupsModel => {
+const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, 'now' | 'height'>): BackupsModel => {
 	const {listed: {value, problem}, release, position} = state;
 	if (value === null) {
-		return {kind: 'backups', body: problem === null ? said('Loading backups …') : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'backups', body: problem === null ? createNotice('Loading backups …') : createNotice(problem.message, 'bad', problem.hint)};
 	}
 
-	const whose = release?.name ?? 'any release in this cluster';
+	const scopeLabel = release?.name ?? 'any release in this cluster';
 
 	if (value.length === 0) {
-		return {kind: 'backups', body: said(`Nothing to undo: helm-triage has not changed ${whose} from this machine.`, 'plain', 'Every action backs up the release records first. Those backups appear here.')};
+		return {kind: 'backups', body: createNotice(`Nothing to undo: helm-triage has not changed ${scopeLabel} from this machine.`, 'plain', 'Every action backs up the release records first. Those backups appear here.')};
 	}
 
-	const rows = listRows(height);
-	const current = backupAtCursor(state);
+	const rows = getBackupListHeight(height);
+	const current = getSelectedBackup(state);
 	return {
 		kind: 'backups',
 		body: {
 			kind: 'list',
-			title: `Backups of ${release === null ? 'all releases in this cluster' : whose}`,
-			where: whereOf(state, value.length, rows),
+			title: `Backups of ${release === null ? 'all releases in this cluster' : scopeLabel}`,
+			where: formatBackupPosition(state, value.length, rows),
 			many: release === null,
-			rows: value.slice(position.top, position.top + rows).map((backup, index) => rowModel(backup, now, position.top + index === position.cursor)),
-			detail: current === null ? [] : detailOf(current),
+			rows: value.slice(position.top, position.top + rows).map((backup, index) => toBackupRow(backup, now, position.top + index === position.cursor)),
+			detail: current === null ? [] : formatBackupDetails(current),
 		},
 	};
 };
 
 export const backupsScreen: Screen<BackupsState, BackupsModel, Pick<BackupsState, 'release'>> = {
 	open: ({release}) => ({
-		kind: 'backups', release, listed: notLoaded, position: atTop,
+		kind: 'backups', release, listed: notLoaded, position: initialListPosition,
 	}),
 	update: updateBackups,
 	select: selectBackups,
-	bindings: backupsBindings,
+	bindings: getBackupsBindings,
 	helpTitle: () => 'backups',
-	header: ({release, listed}) => ({crumbs: [...release === null ? [] : releaseCrumbs(release), 'undo'], loading: listed}),
+	header: ({release, listed}) => ({crumbs: [...release === null ? [] : getReleaseBreadcrumbs(release), 'undo'], loading: listed}),
 };

@@ -1,54 +1,54 @@
 import type {ReactElement} from 'react';
-import {words} from '../../../core/text/shown.ts';
-import {fit, widthOf} from '../../../core/text/width.ts';
-import {cursorPieces} from '../../components/cursor.ts';
+import {safeLiteral} from '../../../core/text/shown.ts';
+import {fitToWidth, getDisplayWidth} from '../../../core/text/width.ts';
+import {renderCursor} from '../../components/cursor.ts';
 import {Lines} from '../../components/lines.tsx';
-import {paragraph} from '../../components/paragraph.ts';
-import {blankLine, gap, line, piece, spread, type LineSpec, type Piece} from '../../components/piece.ts';
-import {SaidView} from '../../components/said-view.tsx';
-import type {ShownModel, ViewProperties} from '../../components/shown-model.ts';
+import {renderParagraph} from '../../components/paragraph.ts';
+import {blankLine, gap, line, piece, justifyLine, type LineSpec, type TextPiece} from '../../components/piece.ts';
+import {NoticeView} from '../../components/said-view.tsx';
+import type {SafeModel, ViewProperties} from '../../components/shown-model.ts';
 import {useGlyphs} from '../../theme/context.ts';
 import type {Glyphs} from '../../theme/glyphs.ts';
-import type {BackupRowModel, BackupsModel, ListModel} from './model.ts';
+import type {BackupRowModel, BackupsModel, BackupListModel} from './model.ts';
 
-type Row = ShownModel<BackupRowModel>;
+type SafeBackupRow = SafeModel<BackupRowModel>;
 
-const titles = {
-	when: words('WHEN'), release: words('RELEASE'), action: words('ACTION'), ended: words('RESULT'), putBack: words('RESTORABLE'),
+const backupColumnTitles = {
+	when: safeLiteral('WHEN'), release: safeLiteral('RELEASE'), action: safeLiteral('ACTION'), ended: safeLiteral('RESULT'), restoreStatus: safeLiteral('RESTORABLE'),
 } as const;
 
-type Column = keyof typeof titles;
+type BackupColumn = keyof typeof backupColumnTitles;
 
-const toneOf = (row: Row, column: Column): Piece['tone'] => column === 'ended' ? row.tone : (column === 'putBack' && !row.open ? 'quiet' : 'plain');
+const getBackupCellTone = (row: SafeBackupRow, column: BackupColumn): TextPiece['tone'] => column === 'ended' ? row.tone : (column === 'restoreStatus' && !row.open ? 'quiet' : 'plain');
 
 /** Pads every cell except the last to its column width. */
-const tableLine = (columns: readonly Column[], widths: ReadonlyMap<Column, number>, cell: (column: Column) => Piece): Piece[] => columns.flatMap((column, index): Piece[] => {
+const renderBackupCells = (columns: readonly BackupColumn[], widths: ReadonlyMap<BackupColumn, number>, cell: (column: BackupColumn) => TextPiece): TextPiece[] => columns.flatMap((column, index): TextPiece[] => {
 	const {text, tone} = cell(column);
-	return index === columns.length - 1 ? [piece(text, tone)] : [piece(fit(text, widths.get(column)!), tone), gap(2)];
+	return index === columns.length - 1 ? [piece(text, tone)] : [piece(fitToWidth(text, widths.get(column)!), tone), gap(2)];
 });
 
-const listLines = (model: ShownModel<ListModel>, columns: number, glyphs: Glyphs): LineSpec[] => {
-	const shownColumns: readonly Column[] = ['when', ...model.many ? ['release' as const] : [], 'action', 'ended', 'putBack'];
-	const widest = (column: Column): number => Math.min(Math.max(widthOf(titles[column]), ...model.rows.map(row => widthOf(row[column]))), Math.floor(columns * 0.35));
-	const widths = new Map(shownColumns.map(column => [column, widest(column)]));
+const renderBackupTable = (model: SafeModel<BackupListModel>, columns: number, glyphs: Glyphs): LineSpec[] => {
+	const visibleColumns: readonly BackupColumn[] = ['when', ...model.many ? ['release' as const] : [], 'action', 'ended', 'restoreStatus'];
+	const measureColumn = (column: BackupColumn): number => Math.min(Math.max(getDisplayWidth(backupColumnTitles[column]), ...model.rows.map(row => getDisplayWidth(row[column]))), Math.floor(columns * 0.35));
+	const widths = new Map(visibleColumns.map(column => [column, measureColumn(column)]));
 	return [
-		line(gap(3), ...tableLine(shownColumns, widths, column => piece(titles[column], 'quiet'))),
+		line(gap(3), ...renderBackupCells(visibleColumns, widths, column => piece(backupColumnTitles[column], 'quiet'))),
 		...model.rows.map((row): LineSpec => ({
 			selected: row.current,
-			pieces: [...cursorPieces(row.current, glyphs), ...tableLine(shownColumns, widths, column => piece(row[column], toneOf(row, column)))],
+			pieces: [...renderCursor(row.current, glyphs), ...renderBackupCells(visibleColumns, widths, column => piece(row[column], getBackupCellTone(row, column)))],
 		})),
 	];
 };
 
-const backupsBody = (model: ShownModel<ListModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const top = [spread([gap(1), piece(model.title, 'strong')], [piece(model.where, 'quiet'), gap(1)], columns), ...listLines(model, columns, glyphs)];
-	const detail = model.detail.flatMap(text => paragraph(text, columns, {hanging: 3, tone: 'quiet'}));
+const renderBackups = (model: SafeModel<BackupListModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
+	const top = [justifyLine([gap(1), piece(model.title, 'strong')], [piece(model.where, 'quiet'), gap(1)], columns), ...renderBackupTable(model, columns, glyphs)];
+	const detail = model.detail.flatMap(text => renderParagraph(text, columns, {hanging: 3, tone: 'quiet'}));
 	return [...top, blankLine, ...detail].slice(0, height);
 };
 
 export const BackupsView = ({model: {body}, columns, height}: ViewProperties<BackupsModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	return body.kind === 'said'
-		? <SaidView model={body} columns={columns} height={height}/>
-		: <Lines lines={backupsBody(body, columns, height, glyphs)} columns={columns} height={height}/>;
+		? <NoticeView model={body} columns={columns} height={height}/>
+		: <Lines lines={renderBackups(body, columns, height, glyphs)} columns={columns} height={height}/>;
 };

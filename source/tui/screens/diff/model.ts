@@ -1,18 +1,18 @@
 import type {History} from '../../../core/ledger/types.ts';
-import type {ToldLine} from '../../../core/print/told.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import type {Verb} from '../../keys/table.ts';
+import type {StyledLine} from '../../../core/print/told.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import type {KeyCommand} from '../../keys/table.ts';
 import type {DiffText, EffectRequest, ReleaseName} from '../../state/effect.ts';
-import {follow, notLoaded, type Loading} from '../../state/loading.ts';
-import {toned} from '../../state/model.ts';
-import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {textRoom, type TextPane} from '../../state/pane-rows.ts';
-import {releaseCrumbs, type Screen} from '../../state/screen.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {said, type SaidModel, type TextModel} from '../../state/text-model.ts';
-import {emptyPane, search, selectPane, withLines} from '../../state/text-pane.ts';
-import {onTextVerb} from '../../state/text-screen.ts';
-import {toldTones} from '../../state/told-tones.ts';
+import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {withTone} from '../../state/model.ts';
+import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
+import {getTextViewport, type TextPane} from '../../state/pane-rows.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {createNotice, type NoticeModel, type TextModel} from '../../state/text-model.ts';
+import {emptyPane, searchPane, selectPane, setPaneLines} from '../../state/text-pane.ts';
+import {handleTextScreenCommand} from '../../state/text-screen.ts';
+import {diffLineTones} from '../../state/told-tones.ts';
 
 type DiffState = {
 	readonly kind: 'diff';
@@ -23,11 +23,11 @@ type DiffState = {
 	readonly after: number;
 	/** Whether the compared values include chart defaults. */
 	readonly computed: boolean;
-	readonly text: Loading<DiffText>;
+	readonly text: LoadState<DiffText>;
 	readonly pane: TextPane;
 };
 
-const diffLines = ({text: {value}, computed}: DiffState): readonly ToldLine[] => {
+const getDiffLines = ({text: {value}, computed}: DiffState): readonly StyledLine[] => {
 	if (value === null) {
 		return [];
 	}
@@ -35,10 +35,10 @@ const diffLines = ({text: {value}, computed}: DiffState): readonly ToldLine[] =>
 	return value.lines.length > 0 ? value.lines : [{text: `No differences in chart, ${computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`, role: 'good', change: false}];
 };
 
-const diffBindings = ({computed, text}: DiffState): readonly Binding[] => {
+const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 	const unavailable = text.value === null ? 'the diff has not loaded' : null;
 	return [
-		...moving,
+		...navigationBindings,
 		bind('next', {hint: 'next', label: 'next difference', unavailable}),
 		bind('previous', {hint: 'previous', label: 'previous difference', unavailable}),
 		bind('filter', {hint: 'search', label: 'search the text', unavailable}),
@@ -52,71 +52,71 @@ const diffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 	];
 };
 
-type Next = Outcome<DiffState>;
+type DiffUpdate = ScreenUpdate<DiffState>;
 
-const reading = ({history, before, after, computed}: DiffState): EffectRequest => ({
+const requestDiff = ({history, before, after, computed}: DiffState): EffectRequest => ({
 	use: 'read-diff', key: 'diff', mode: 'latest', input: {
 		history, before, after, all: computed,
 	},
 });
 
-const onVerb = (state: DiffState, verb: Verb, surroundings: Surroundings): Next => {
+const handleDiffCommand = (state: DiffState, verb: KeyCommand, context: ScreenContext): DiffUpdate => {
 	if (verb !== 'all') {
-		return onTextVerb(state, diffLines(state), verb, surroundings);
+		return handleTextScreenCommand(state, getDiffLines(state), verb, context);
 	}
 
-	const turned = {...state, computed: !state.computed};
-	return next(turned, [reading(turned)]);
+	const toggled = {...state, computed: !state.computed};
+	return nextState(toggled, [requestDiff(toggled)]);
 };
 
-const updateDiff = (state: DiffState, event: ScreenEvent, surroundings: Surroundings): Next => {
+const updateDiff = (state: DiffState, event: ScreenEvent, context: ScreenContext): DiffUpdate => {
 	switch (event.kind) {
 		case 'opened': {
-			return next(state, [reading(state)]);
+			return nextState(state, [requestDiff(state)]);
 		}
 
 		case 'effect': {
 			if (event.event.use !== 'read-diff') {
-				return next(state);
+				return nextState(state);
 			}
 
-			const read = {...state, text: follow(state.text, event.event.report, surroundings.now)};
-			return next(read.text.value === state.text.value ? read : {...read, pane: withLines(read.pane, diffLines(read).map(({text}) => text), {keep: true})});
+			const loaded = {...state, text: applyEffectReport(state.text, event.event.report, context.now)};
+			return nextState(loaded.text.value === state.text.value ? loaded : {...loaded, pane: setPaneLines(loaded.pane, getDiffLines(loaded).map(({text}) => text), {keep: true})});
 		}
 
 		case 'filtered': {
-			return next({...state, pane: search(state.pane, event.text, textRoom(surroundings))});
+			return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
 		}
 
 		case 'verb': {
-			return onVerb(state, event.verb, surroundings);
+			return handleDiffCommand(state, event.verb, context);
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
-type DiffModel = {readonly kind: 'diff'; readonly body: TextModel | SaidModel};
+type DiffModel = {readonly kind: 'diff'; readonly body: TextModel | NoticeModel};
 
-const selectDiff = (state: DiffState, surroundings: Surroundings): DiffModel => {
+const selectDiff = (state: DiffState, context: ScreenContext): DiffModel => {
 	const {before, after, text: {value, problem, progress, busy}, pane} = state;
-	const what = `${progress?.what ?? 'comparing two revisions'} …`;
+	const progressLabel = `${progress?.what ?? 'comparing two revisions'} …`;
 	if (value === null) {
-		return {kind: 'diff', body: problem === null ? said(what) : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'diff', body: problem === null ? createNotice(progressLabel) : createNotice(problem.message, 'bad', problem.hint)};
 	}
 
-	const model = selectPane(pane, textRoom(surroundings));
+	const model = selectPane(pane, getTextViewport(context));
 	return {
 		kind: 'diff',
 		body: {
 			kind: 'text',
 			title: `Revision ${before} (-) vs. revision ${after} (+)`,
-			where: busy ? what : model.where,
+			where: busy ? progressLabel : model.where,
 			aside: value.summary,
 			pane: model,
-			tones: diffLines(state).slice(model.top, model.top + model.lines.length).map(({role}) => toldTones[role]),
+			tones: getDiffLines(state).slice(model.top, model.top + model.lines.length).map(({role}) => diffLineTones[role]),
 		},
 	};
 };
@@ -127,7 +127,7 @@ export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' 
 	}),
 	update: updateDiff,
 	select: selectDiff,
-	bindings: diffBindings,
+	bindings: getDiffBindings,
 	helpTitle: () => 'revision diff',
-	header: ({release, before, after, text}) => ({crumbs: releaseCrumbs(release), title: toned(`revision ${before} vs. ${after}`, 'accent'), loading: text}),
+	header: ({release, before, after, text}) => ({crumbs: getReleaseBreadcrumbs(release), title: withTone(`revision ${before} vs. ${after}`, 'accent'), loading: text}),
 };

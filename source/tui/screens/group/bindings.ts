@@ -1,32 +1,32 @@
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import {hasStarted, toggleBindings} from '../plan/flow.ts';
-import {blockersOf, lineAtCursor, reasonInHand, whyNotLeave, whyNotRun, type GroupState} from './state.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import {hasStarted, getToggleBindings} from '../plan/flow.ts';
+import {getGroupBlockers, getSelectedGroupLine, findGroupBlockerToAcknowledge, getGroupBusyReason, getGroupRunDisabledReason, type GroupState} from './state.ts';
 
-const runKeys = (state: GroupState): readonly Binding[] => {
+const getGroupRunBindings = (state: GroupState): readonly Binding[] => {
 	const {busy, problem} = state.run;
-	const waiting = whyNotLeave(state);
+	const busyReason = getGroupBusyReason(state);
 	return [
 		...busy ? [bind('stop', {hint: state.stopping ? false : 'stop', label: 'stop before the next release'})] : [],
-		bind('reload', {hint: busy ? false : (problem === null ? 'replan' : 'resume'), label: 'replan the remaining releases', unavailable: waiting}),
-		bind('back', {hint: !busy, unavailable: waiting}),
+		bind('reload', {hint: busy ? false : (problem === null ? 'replan' : 'resume'), label: 'replan the remaining releases', unavailable: busyReason}),
+		bind('back', {hint: !busy, unavailable: busyReason}),
 	];
 };
 
-export const groupBindings = (state: GroupState): readonly Binding[] => {
+export const getGroupBindings = (state: GroupState): readonly Binding[] => {
 	if (hasStarted(state)) {
-		return runKeys(state);
+		return getGroupRunBindings(state);
 	}
 
-	const why = whyNotRun(state);
-	const reason = reasonInHand(state);
-	const line = lineAtCursor(state);
+	const disabledReason = getGroupRunDisabledReason(state);
+	const blocker = findGroupBlockerToAcknowledge(state);
+	const line = getSelectedGroupLine(state);
 	const busy = state.plan.busy ? 'planning is in progress' : null;
 	return [
-		...moving,
-		bind('run', {hint: why === null, label: 'run the plan (asks for the release count and location)', unavailable: why}),
+		...navigationBindings,
+		bind('run', {hint: disabledReason === null, label: 'run the plan (asks for the release count and location)', unavailable: disabledReason}),
 		bind('open', {hint: 'open plan', label: 'open the plan for the selected release', unavailable: line === null || line.kind === 'note' || line.member.plan === null ? 'select a release that has a plan' : null}),
-		bind('acknowledge', {hint: reason !== null, unavailable: reason === null ? 'select a blocker that can be acknowledged' : null}),
-		...toggleBindings(state, blockersOf(state)),
+		bind('acknowledge', {hint: blocker !== null, unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null}),
+		...getToggleBindings(state, getGroupBlockers(state)),
 		bind('dependents', {hint: state.withDependents ? 'without dependents' : true, label: state.withDependents ? 'exclude dependent releases' : undefined, unavailable: busy}),
 		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),

@@ -1,12 +1,12 @@
-import {leftIn} from '../../../core/group/group-plan.ts';
+import {getRemainingMembers} from '../../../core/group/group-plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../../../core/group/types.ts';
-import type {StopReason} from '../../../core/plan/types.ts';
-import type {GroupAsked, ReleaseName} from '../../state/effect.ts';
-import {takenFields} from '../../state/taken-fields.ts';
+import type {PlanBlocker} from '../../../core/plan/types.ts';
+import type {GroupPlanInput, ReleaseName} from '../../state/effect.ts';
+import {listForcedFields} from '../../state/taken-fields.ts';
 import {hasStarted, type FlowState} from '../plan/flow.ts';
 
 /** The state of an action that is planned and run on several releases together. */
-export type GroupState = FlowState<GroupPlan, GroupOutcome, GroupAsked['acknowledge'][number]> & {
+export type GroupState = FlowState<GroupPlan, GroupOutcome, GroupPlanInput['acknowledge'][number]> & {
 	readonly kind: 'group';
 	readonly releases: readonly ReleaseName[];
 	readonly withDependents: boolean;
@@ -19,11 +19,11 @@ export type GroupState = FlowState<GroupPlan, GroupOutcome, GroupAsked['acknowle
 /** A selectable line of a group plan. */
 export type GroupLine =
 	| {readonly kind: 'member'; readonly member: GroupMember; readonly number: number}
-	| {readonly kind: 'reason'; readonly member: GroupMember; readonly reason: StopReason}
+	| {readonly kind: 'reason'; readonly member: GroupMember; readonly reason: PlanBlocker}
 	| {readonly kind: 'note'; readonly note: string};
 
 /** Lists the lines in display order: each release with its blockers, then the notes. */
-export const groupLines = ({members, notes}: GroupPlan): readonly GroupLine[] => [
+export const listGroupLines = ({members, notes}: GroupPlan): readonly GroupLine[] => [
 	...members.flatMap((member, index): readonly GroupLine[] => [
 		{kind: 'member', member, number: index + 1},
 		...member.reasons.map((reason): GroupLine => ({kind: 'reason', member, reason})),
@@ -31,26 +31,26 @@ export const groupLines = ({members, notes}: GroupPlan): readonly GroupLine[] =>
 	...notes.map((note): GroupLine => ({kind: 'note', note})),
 ];
 
-export const lineAtCursor = ({plan, cursor}: GroupState): GroupLine | null => plan.value === null ? null : groupLines(plan.value)[cursor] ?? null;
+export const getSelectedGroupLine = ({plan, cursor}: GroupState): GroupLine | null => plan.value === null ? null : listGroupLines(plan.value)[cursor] ?? null;
 
 /** Returns the selected blocker, or the only blocker of the selected release that can still be acknowledged. */
-export const reasonInHand = (state: GroupState): {readonly release: string; readonly code: string} | null => {
-	const line = lineAtCursor(state);
+export const findGroupBlockerToAcknowledge = (state: GroupState): {readonly release: string; readonly code: string} | null => {
+	const line = getSelectedGroupLine(state);
 	if (line === null || line.kind === 'note') {
 		return null;
 	}
 
-	const open = line.member.reasons.filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
-	const chosen = line.kind === 'reason' ? open.find(reason => reason === line.reason) : (open.length === 1 ? open[0] : undefined);
-	return chosen === undefined ? null : {release: line.member.release, code: chosen.code};
+	const unacknowledged = line.member.reasons.filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
+	const selected = line.kind === 'reason' ? unacknowledged.find(reason => reason === line.reason) : (unacknowledged.length === 1 ? unacknowledged[0] : undefined);
+	return selected === undefined ? null : {release: line.member.release, code: selected.code};
 };
 
-export const blockersOf = ({plan}: GroupState): readonly StopReason[] => plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
+export const getGroupBlockers = ({plan}: GroupState): readonly PlanBlocker[] => plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
 
 /** Counts the fields that the group takes over from other field managers. */
-export const takenIn = ({members}: GroupPlan): number => members.flatMap(({plan}) => plan === null ? [] : takenFields(plan)).length;
+export const countForcedFields = ({members}: GroupPlan): number => members.flatMap(({plan}) => plan === null ? [] : listForcedFields(plan)).length;
 
-export const whyNotRun = (state: GroupState): string | null => {
+export const getGroupRunDisabledReason = (state: GroupState): string | null => {
 	const plan = state.plan.value;
 	if (plan === null || state.plan.busy) {
 		return 'planning is in progress';
@@ -60,7 +60,7 @@ export const whyNotRun = (state: GroupState): string | null => {
 		return 'this plan has already run; press ctrl-r to replan the remaining releases';
 	}
 
-	if (leftIn(plan).length === 0) {
+	if (getRemainingMembers(plan).length === 0) {
 		return 'there is nothing left to do';
 	}
 
@@ -71,4 +71,4 @@ export const whyNotRun = (state: GroupState): string | null => {
 	return plan.verdict === 'stop' ? 'preflight failed; see the blockers under each release' : null;
 };
 
-export const whyNotLeave = ({run}: GroupState): string | null => run.busy ? 'the plan is running; press ctrl-c to stop after the current release' : null;
+export const getGroupBusyReason = ({run}: GroupState): string | null => run.busy ? 'the plan is running; press ctrl-c to stop after the current release' : null;

@@ -1,18 +1,18 @@
-import type {SideRow} from '../../../core/drift/side-by-side.ts';
+import type {SideBySideRow} from '../../../core/drift/side-by-side.ts';
 import type {ObjectDrift} from '../../../core/drift/types.ts';
-import {counted} from '../../../core/text/plural.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import type {ObjectText, ReleaseName} from '../../state/effect.ts';
-import {follow, notLoaded, type Loading} from '../../state/loading.ts';
+import {formatCount} from '../../../core/text/plural.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import type {ResourceYaml, ReleaseName} from '../../state/effect.ts';
+import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {halfOf, textRoom, type TextPane} from '../../state/pane-rows.ts';
-import {releaseCrumbs, type Screen} from '../../state/screen.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {said, type SaidModel, type TextModel} from '../../state/text-model.ts';
-import {emptyPane, search, selectPane, showLine, withLines} from '../../state/text-pane.ts';
-import {onTextVerb} from '../../state/text-screen.ts';
-import {toldTones} from '../../state/told-tones.ts';
+import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
+import {getSplitPaneWidth, getTextViewport, type TextPane} from '../../state/pane-rows.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {createNotice, type NoticeModel, type TextModel} from '../../state/text-model.ts';
+import {emptyPane, searchPane, selectPane, revealLine, setPaneLines} from '../../state/text-pane.ts';
+import {handleTextScreenCommand} from '../../state/text-screen.ts';
+import {diffLineTones} from '../../state/told-tones.ts';
 
 /** A line of the YAML diff. `beside` is the live side in the split layout and null in the unified layout. */
 type YamlLine = {
@@ -25,22 +25,22 @@ type YamlLine = {
 	readonly row: number;
 };
 
-const marks = {
+const yamlDiffMarkers = {
 	same: {stored: '  ', live: '  '}, differs: {stored: '- ', live: '+ '}, harmless: {stored: '< ', live: '> '},
 } as const;
 
-const marked = (row: SideRow, side: 'stored' | 'live'): string | null => row[side] === null ? null : marks[row.mark][side] + row[side];
+const prefixDiffMarker = (row: SideBySideRow, side: 'stored' | 'live'): string | null => row[side] === null ? null : yamlDiffMarkers[row.mark][side] + row[side];
 
-const tones = {
-	same: {stored: 'plain', live: 'plain'}, differs: {stored: toldTones.before, live: toldTones.after}, harmless: {stored: 'quiet', live: 'quiet'},
+const yamlDiffTones = {
+	same: {stored: 'plain', live: 'plain'}, differs: {stored: diffLineTones.before, live: diffLineTones.after}, harmless: {stored: 'quiet', live: 'quiet'},
 } as const;
 
 /**
  * Groups consecutive rows with the same diff marker, so that the unified layout can list stored lines before live
  * lines.
  */
-const groupsOf = (rows: readonly SideRow[]): ReadonlyArray<{readonly first: number; readonly rows: readonly SideRow[]}> => {
-	const groups: Array<{readonly first: number; readonly rows: SideRow[]}> = [];
+const groupIntoHunks = (rows: readonly SideBySideRow[]): ReadonlyArray<{readonly first: number; readonly rows: readonly SideBySideRow[]}> => {
+	const groups: Array<{readonly first: number; readonly rows: SideBySideRow[]}> = [];
 	for (const [index, row] of rows.entries()) {
 		if (index > 0 && rows[index - 1]!.mark === row.mark) {
 			groups.at(-1)!.rows.push(row);
@@ -52,43 +52,43 @@ const groupsOf = (rows: readonly SideRow[]): ReadonlyArray<{readonly first: numb
 	return groups;
 };
 
-const below = (rows: readonly SideRow[], first: number): readonly YamlLine[] => {
+const toUnifiedLines = (rows: readonly SideBySideRow[], first: number): readonly YamlLine[] => {
 	const side = (name: 'stored' | 'live'): readonly YamlLine[] => rows.flatMap((row, index) => {
-		const text = marked(row, name);
+		const text = prefixDiffMarker(row, name);
 		return text === null
 			? []
 			: [{
-				text, beside: null, tone: tones[row.mark][name], change: false, row: first + index,
+				text, beside: null, tone: yamlDiffTones[row.mark][name], change: false, row: first + index,
 			}];
 	});
 	const lines = rows[0]!.mark === 'same' ? side('stored') : [...side('stored'), ...side('live')];
 	return rows[0]!.mark === 'differs' ? lines.map((line, index) => ({...line, change: index === 0})) : lines;
 };
 
-const beside = (rows: readonly SideRow[], first: number): readonly YamlLine[] => rows.map((row, index) => ({
-	text: marked(row, 'stored') ?? '', beside: marked(row, 'live') ?? '', tone: tones[row.mark].live, change: row.mark === 'differs' && index === 0, row: first + index,
+const toSplitLines = (rows: readonly SideBySideRow[], first: number): readonly YamlLine[] => rows.map((row, index) => ({
+	text: prefixDiffMarker(row, 'stored') ?? '', beside: prefixDiffMarker(row, 'live') ?? '', tone: yamlDiffTones[row.mark].live, change: row.mark === 'differs' && index === 0, row: first + index,
 }));
 
-const yamlLines = (rows: readonly SideRow[], wide: boolean): readonly YamlLine[] => groupsOf(rows).flatMap(group => wide ? beside(group.rows, group.first) : below(group.rows, group.first));
+const buildYamlLines = (rows: readonly SideBySideRow[], isSplit: boolean): readonly YamlLine[] => groupIntoHunks(rows).flatMap(group => isSplit ? toSplitLines(group.rows, group.first) : toUnifiedLines(group.rows, group.first));
 
 /** The state of the screen that compares the stored and live YAML of one resource. */
-type ObjectState = {
+type ResourceScreenState = {
 	readonly kind: 'object';
 	readonly release: ReleaseName;
 	/** The revision whose manifest contains the resource. */
 	readonly revision: number | null;
 	readonly object: ObjectDrift;
-	readonly text: Loading<ObjectText>;
+	readonly text: LoadState<ResourceYaml>;
 	readonly lines: readonly YamlLine[];
 	readonly pane: TextPane;
 };
 
-const wideFrom = 120;
+const minSplitViewColumns = 120;
 
-const isWide = ({size}: Surroundings): boolean => size.columns >= wideFrom;
+const fitsSplitView = ({size}: ScreenContext): boolean => size.columns >= minSplitViewColumns;
 
-const objectBindings: readonly Binding[] = [
-	...moving,
+const resourceBindings: readonly Binding[] = [
+	...navigationBindings,
 	bind('next', {hint: 'next', label: 'next difference'}),
 	bind('previous', {hint: 'previous', label: 'previous difference'}),
 	bind('filter', {hint: 'search', label: 'search both sides'}),
@@ -100,94 +100,94 @@ const objectBindings: readonly Binding[] = [
 	bind('back', {hint: true}),
 ];
 
-type Next = Outcome<ObjectState>;
+type ResourceUpdate = ScreenUpdate<ResourceScreenState>;
 
 /** Lays out the diff for the current terminal width and keeps the cursor on the same row. */
-const laidOut = (state: ObjectState, surroundings: Surroundings): ObjectState => {
-	const wide = isWide(surroundings);
-	const lines = yamlLines(state.text.value?.rows ?? [], wide);
+const layoutYamlDiff = (state: ResourceScreenState, context: ScreenContext): ResourceScreenState => {
+	const isSplit = fitsSplitView(context);
+	const lines = buildYamlLines(state.text.value?.rows ?? [], isSplit);
 	const row = state.lines[state.pane.cursor ?? 0]?.row ?? 0;
-	const pane: TextPane = withLines(state.pane, lines.map(({text}) => text), {keep: true, beside: wide ? lines.map(line => line.beside ?? '') : null});
-	return {...state, lines, pane: showLine(pane, Math.max(lines.findIndex(line => line.row >= row), 0), textRoom(surroundings))};
+	const pane: TextPane = setPaneLines(state.pane, lines.map(({text}) => text), {keep: true, beside: isSplit ? lines.map(line => line.beside ?? '') : null});
+	return {...state, lines, pane: revealLine(pane, Math.max(lines.findIndex(line => line.row >= row), 0), getTextViewport(context))};
 };
 
-const updateObject = (state: ObjectState, event: ScreenEvent, surroundings: Surroundings): Next => {
+const updateResourceScreen = (state: ResourceScreenState, event: ScreenEvent, context: ScreenContext): ResourceUpdate => {
 	switch (event.kind) {
 		case 'opened': {
-			return next(state, [{
+			return nextState(state, [{
 				use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object},
 			}]);
 		}
 
 		case 'effect': {
 			if (event.event.use !== 'read-object') {
-				return next(state);
+				return nextState(state);
 			}
 
-			const read = {...state, text: follow(state.text, event.event.report, surroundings.now)};
-			return next(read.text.value === state.text.value ? read : laidOut(read, surroundings));
+			const loaded = {...state, text: applyEffectReport(state.text, event.event.report, context.now)};
+			return nextState(loaded.text.value === state.text.value ? loaded : layoutYamlDiff(loaded, context));
 		}
 
 		case 'filtered': {
-			return next({...state, pane: search(state.pane, event.text, textRoom(surroundings))});
+			return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
 		}
 
 		case 'resized': {
-			return next(laidOut(state, surroundings));
+			return nextState(layoutYamlDiff(state, context));
 		}
 
 		case 'verb': {
-			return onTextVerb(state, state.lines, event.verb, surroundings);
+			return handleTextScreenCommand(state, state.lines, event.verb, context);
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
-type ObjectModel = {readonly kind: 'object'; readonly body: TextModel | SaidModel};
+type ResourceScreenModel = {readonly kind: 'object'; readonly body: TextModel | NoticeModel};
 
-const titleOf = ({object: {state, changes, address}}: ObjectState): string => {
+const formatResourceTitle = ({object: {state, changes, address}}: ResourceScreenState): string => {
 	const fields = changes.filter(({path}) => path.length > 0).length;
-	return `${address}: ${fields === 0 ? (state === 'equal' ? 'no drift' : state) : `${counted(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`;
+	return `${address}: ${fields === 0 ? (state === 'equal' ? 'no drift' : state) : `${formatCount(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`;
 };
 
-const asideOf = ({revision}: ObjectState, surroundings: Surroundings): string => {
+const formatYamlLegend = ({revision}: ResourceScreenState, context: ScreenContext): string => {
 	const stored = revision === null ? 'stored' : `revision ${revision}`;
-	return isWide(surroundings)
+	return fitsSplitView(context)
 		// Pad the left legend to the width of the left pane.
-		? `${` ${stored}: - differs, < ignored`.padEnd(halfOf(textRoom(surroundings).columns) + 4)}live, without managedFields: + differs, > ignored`
+		? `${` ${stored}: - differs, < ignored`.padEnd(getSplitPaneWidth(getTextViewport(context).columns) + 4)}live, without managedFields: + differs, > ignored`
 		: `- ${stored} + live: differs · < ${stored} > live: ignored`;
 };
 
-const selectObject = (state: ObjectState, surroundings: Surroundings): ObjectModel => {
+const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext): ResourceScreenModel => {
 	const {text: {value, problem}, lines, pane} = state;
 	if (value === null) {
-		return {kind: 'object', body: problem === null ? said('Formatting the resource …') : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'object', body: problem === null ? createNotice('Formatting the resource …') : createNotice(problem.message, 'bad', problem.hint)};
 	}
 
-	const model = selectPane(pane, textRoom(surroundings));
+	const model = selectPane(pane, getTextViewport(context));
 	return {
 		kind: 'object',
 		body: {
 			kind: 'text',
-			title: titleOf(state),
+			title: formatResourceTitle(state),
 			where: model.where,
-			aside: asideOf(state, surroundings),
+			aside: formatYamlLegend(state, context),
 			pane: model,
 			tones: lines.slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
 		},
 	};
 };
 
-export const objectScreen: Screen<ObjectState, ObjectModel, Pick<ObjectState, 'release' | 'revision' | 'object'>> = {
+export const resourceScreen: Screen<ResourceScreenState, ResourceScreenModel, Pick<ResourceScreenState, 'release' | 'revision' | 'object'>> = {
 	open: ({release, revision, object}) => ({
 		kind: 'object', release, revision, object, text: notLoaded, lines: [], pane: {...emptyPane, wrap: true, cursor: 0},
 	}),
-	update: updateObject,
-	select: selectObject,
-	bindings: () => objectBindings,
+	update: updateResourceScreen,
+	select: selectResourceScreen,
+	bindings: () => resourceBindings,
 	helpTitle: () => 'resource YAML',
-	header: ({release, object}) => ({crumbs: [...releaseCrumbs(release), object.address]}),
+	header: ({release, object}) => ({crumbs: [...getReleaseBreadcrumbs(release), object.address]}),
 };

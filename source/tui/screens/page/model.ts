@@ -1,49 +1,49 @@
 import type {RuleId} from '../../../core/explain/rule-id.ts';
-import {rows} from '../../../core/runbook/rows.ts';
-import {noteLines, type TeamNote} from '../../../core/runbook/team-note.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import {toned, type Tone, type Toned} from '../../state/model.ts';
-import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import type {PaneRoom, TextPane} from '../../state/pane-rows.ts';
+import {runbookRules} from '../../../core/runbook/rows.ts';
+import {getTeamNoteLines, type TeamNote} from '../../../core/runbook/team-note.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import {withTone, type Tone, type TonedText} from '../../state/model.ts';
+import {withIntents, nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
+import type {Viewport, TextPane} from '../../state/pane-rows.ts';
 import type {Screen} from '../../state/screen.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {emptyPane, readOn, search, selectPane, withText, type PaneModel} from '../../state/text-pane.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {emptyPane, handlePaneCommand, searchPane, selectPane, setPaneText, type PaneModel} from '../../state/text-pane.ts';
 
-const section = (title: string, ...texts: readonly string[]): readonly Toned[] => [toned(''), toned(title, 'strong'), ...texts.map(text => toned(text))];
+const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] => [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
 
-const pageTitle = (id: RuleId): string => rows.find(row => row.id === id)?.title ?? id;
+const getRuleTitle = (id: RuleId): string => runbookRules.find(rule => rule.id === id)?.title ?? id;
 
-const pageText = (id: RuleId, note: TeamNote | null): readonly Toned[] => {
-	const row = rows.find(candidate => candidate.id === id);
-	if (row === undefined) {
-		return [toned(`The runbook has no rule ${id}.`, 'attention')];
+const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedText[] => {
+	const rule = runbookRules.find(candidate => candidate.id === id);
+	if (rule === undefined) {
+		return [withTone(`The runbook has no rule ${id}.`, 'attention')];
 	}
 
-	const {meaning, impact, evidence, safe, dangerous, sources} = row.words;
+	const {meaning, impact, evidence, safe, dangerous, sources} = rule.page;
 	return [
-		toned(row.id, 'quiet'),
-		...note === null ? [] : section('Team notes', ...noteLines(note)),
-		...section('Meaning', meaning),
-		...section('Impact', impact),
-		...section('Evidence', evidence),
-		...section('Options', safe),
-		...section('Avoid', dangerous),
-		...section('Sources', ...sources),
+		withTone(rule.id, 'quiet'),
+		...note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note)),
+		...buildRunbookSection('Meaning', meaning),
+		...buildRunbookSection('Impact', impact),
+		...buildRunbookSection('Evidence', evidence),
+		...buildRunbookSection('Options', safe),
+		...buildRunbookSection('Avoid', dangerous),
+		...buildRunbookSection('Sources', ...sources),
 	];
 };
 
-type PageState = {readonly kind: 'page'; readonly row: RuleId; readonly note: TeamNote | null; readonly pane: TextPane};
+type RunbookState = {readonly kind: 'page'; readonly row: RuleId; readonly note: TeamNote | null; readonly pane: TextPane};
 
-const initialPage = (row: RuleId, note: TeamNote | null): PageState => ({kind: 'page', row, note, pane: withText({...emptyPane, wrap: true}, pageText(row, note).map(({text}) => text).join('\n'))});
+const createRunbookState = (rule: RuleId, note: TeamNote | null): RunbookState => ({kind: 'page', row: rule, note, pane: setPaneText({...emptyPane, wrap: true}, buildRunbookLines(rule, note).map(({text}) => text).join('\n'))});
 
 /** Longer lines are hard to read. */
-const readable = 120;
+const maxRunbookColumns = 120;
 
 /** Reserves two rows for the title and three columns for the margins. */
-const pageRoom = ({height, size}: Surroundings): PaneRoom => ({height: Math.max(height - 2, 1), columns: Math.min(size.columns, readable) - 3});
+const getRunbookViewport = ({height, size}: ScreenContext): Viewport => ({height: Math.max(height - 2, 1), columns: Math.min(size.columns, maxRunbookColumns) - 3});
 
-const pageBindings: readonly Binding[] = [
-	...moving,
+const runbookBindings: readonly Binding[] = [
+	...navigationBindings,
 	bind('filter', {hint: 'search', label: 'search the page'}),
 	bind('next-match'),
 	bind('previous-match'),
@@ -51,46 +51,46 @@ const pageBindings: readonly Binding[] = [
 	bind('back', {hint: true}),
 ];
 
-const updatePage = (state: PageState, event: ScreenEvent, surroundings: Surroundings): Outcome<PageState> => {
-	const room = pageRoom(surroundings);
+const updateRunbook = (state: RunbookState, event: ScreenEvent, context: ScreenContext): ScreenUpdate<RunbookState> => {
+	const viewport = getRunbookViewport(context);
 	if (event.kind === 'filtered') {
-		return next({...state, pane: search(state.pane, event.text, room)});
+		return nextState({...state, pane: searchPane(state.pane, event.text, viewport)});
 	}
 
 	if (event.kind !== 'verb') {
-		return next(state);
+		return nextState(state);
 	}
 
 	switch (event.verb) {
 		case 'filter': {
-			return ask(state, {kind: 'filter', text: state.pane.query, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: state.pane.query, prompt: '/'});
 		}
 
 		case 'back': {
-			return ask(state, {kind: 'back'});
+			return withIntents(state, {kind: 'back'});
 		}
 
 		default: {
-			const pane = readOn(state.pane, event.verb, room);
-			return next(pane === null ? state : {...state, pane});
+			const pane = handlePaneCommand(state.pane, event.verb, viewport);
+			return nextState(pane === null ? state : {...state, pane});
 		}
 	}
 };
 
-export type PageModel = {readonly kind: 'page'; readonly title: string; readonly where: string; readonly pane: PaneModel; readonly tones: readonly Tone[]};
+export type RunbookModel = {readonly kind: 'page'; readonly title: string; readonly where: string; readonly pane: PaneModel; readonly tones: readonly Tone[]};
 
-const selectPage = ({row, note, pane}: PageState, surroundings: Surroundings): PageModel => {
-	const model = selectPane(pane, pageRoom(surroundings));
+const selectRunbook = ({row: rule, note, pane}: RunbookState, context: ScreenContext): RunbookModel => {
+	const model = selectPane(pane, getRunbookViewport(context));
 	return {
-		kind: 'page', title: pageTitle(row), where: model.where, pane: model, tones: pageText(row, note).slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
+		kind: 'page', title: getRuleTitle(rule), where: model.where, pane: model, tones: buildRunbookLines(rule, note).slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
 	};
 };
 
-export const pageScreen: Screen<PageState, PageModel, Pick<PageState, 'row'>> = {
-	open: ({row}, {notes}) => initialPage(row, notes.get(row) ?? null),
-	update: updatePage,
-	select: selectPage,
-	bindings: () => pageBindings,
+export const runbookScreen: Screen<RunbookState, RunbookModel, Pick<RunbookState, 'row'>> = {
+	open: ({row: rule}, {notes}) => createRunbookState(rule, notes.get(rule) ?? null),
+	update: updateRunbook,
+	select: selectRunbook,
+	bindings: () => runbookBindings,
 	helpTitle: () => 'runbook',
 	header: () => ({crumbs: ['runbook']}),
 };

@@ -1,41 +1,41 @@
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import {hasStarted, toggleBindings} from './flow.ts';
-import {blockersOf, isDeed, lineAtCursor, reasonInHand, runsHelm, undoOf, whyNotLeave, whyNotRun, type PlanState} from './state.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import {hasStarted, getToggleBindings} from './flow.ts';
+import {getPlanBlockers, isApplyStep, getSelectedPlanLine, findBlockerToAcknowledge, runsHelm, getUndoBackupId, getPlanBusyReason, getRunDisabledReason, type PlanState} from './state.ts';
 
-const hasCommand = ({plan}: PlanState): boolean => plan.value?.steps.some(({command}) => command !== null) === true;
+const hasCopyableCommand = ({plan}: PlanState): boolean => plan.value?.steps.some(({command}) => command !== null) === true;
 
-const runKeys = (state: PlanState): readonly Binding[] => {
+const getRunBindings = (state: PlanState): readonly Binding[] => {
 	const {busy, value} = state.run;
-	const watching = busy && value?.phase === 'watch';
-	const isHelm = runsHelm(state.plan.value);
-	const waiting = whyNotLeave(state);
-	const undo = undoOf(state);
+	const isWatching = busy && value?.phase === 'watch';
+	const usesHelm = runsHelm(state.plan.value);
+	const busyReason = getPlanBusyReason(state);
+	const backupId = getUndoBackupId(state);
 	return [
-		bind('skip-watch', {hint: watching, unavailable: watching ? null : 'no watch is in progress'}),
-		...busy ? [bind('stop', {hint: watching ? false : 'interrupt', label: watching ? 'stop watching the release records' : (isHelm ? 'interrupt Helm' : 'cancel before the first write')})] : [],
-		bind('reload', {hint: busy ? false : 'replan', label: 'refresh the plan', unavailable: waiting}),
-		bind('undo', {hint: undo !== null, label: 'plan an undo of this action', unavailable: undo === null ? (isHelm ? 'Helm applied this change; use an upgrade or rollback instead' : 'there are no changes to undo') : null}),
-		bind('back', {hint: !busy, unavailable: waiting}),
+		bind('skip-watch', {hint: isWatching, unavailable: isWatching ? null : 'no watch is in progress'}),
+		...busy ? [bind('stop', {hint: isWatching ? false : 'interrupt', label: isWatching ? 'stop watching the release records' : (usesHelm ? 'interrupt Helm' : 'cancel before the first write')})] : [],
+		bind('reload', {hint: busy ? false : 'replan', label: 'refresh the plan', unavailable: busyReason}),
+		bind('undo', {hint: backupId !== null, label: 'plan an undo of this action', unavailable: backupId === null ? (usesHelm ? 'Helm applied this change; use an upgrade or rollback instead' : 'there are no changes to undo') : null}),
+		bind('back', {hint: !busy, unavailable: busyReason}),
 	];
 };
 
-export const planBindings = (state: PlanState): readonly Binding[] => {
+export const getPlanBindings = (state: PlanState): readonly Binding[] => {
 	if (hasStarted(state)) {
-		return [...moving, ...runKeys(state)];
+		return [...navigationBindings, ...getRunBindings(state)];
 	}
 
-	const why = whyNotRun(state);
-	const reason = reasonInHand(state);
-	const locked = state.plan.value?.reasons.some(({code, acknowledged}) => code === 'lock-not-stale' && !acknowledged) === true;
-	const line = lineAtCursor(state);
+	const disabledReason = getRunDisabledReason(state);
+	const blocker = findBlockerToAcknowledge(state);
+	const isLocked = state.plan.value?.reasons.some(({code, acknowledged}) => code === 'lock-not-stale' && !acknowledged) === true;
+	const line = getSelectedPlanLine(state);
 	return [
-		...moving,
-		bind('run', {hint: why === null, unavailable: why}),
-		bind('open', {label: 'run the plan from its main step', unavailable: line?.kind === 'step' && isDeed(line.step) ? why : 'select the step that applies the change'}),
-		bind('acknowledge', {hint: reason !== null, unavailable: reason === null ? 'select a blocker that can be acknowledged' : null}),
-		...toggleBindings(state, blockersOf(state)),
-		bind('client-dead', {hint: locked, unavailable: locked ? null : 'the plan is not blocked by a pending operation'}),
-		bind('copy', {hint: hasCommand(state), unavailable: hasCommand(state) ? null : 'there is no command to copy'}),
+		...navigationBindings,
+		bind('run', {hint: disabledReason === null, unavailable: disabledReason}),
+		bind('open', {label: 'run the plan from its main step', unavailable: line?.kind === 'step' && isApplyStep(line.step) ? disabledReason : 'select the step that applies the change'}),
+		bind('acknowledge', {hint: blocker !== null, unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null}),
+		...getToggleBindings(state, getPlanBlockers(state)),
+		bind('client-dead', {hint: isLocked, unavailable: isLocked ? null : 'the plan is not blocked by a pending operation'}),
+		bind('copy', {hint: hasCopyableCommand(state), unavailable: hasCopyableCommand(state) ? null : 'there is no command to copy'}),
 		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),
 	];

@@ -1,18 +1,18 @@
 import {describeRequest} from '../../../actions/registry.ts';
-import {toned} from '../../state/model.ts';
-import {releaseCrumbs, type Screen} from '../../state/screen.ts';
-import {planBindings} from './bindings.ts';
+import {withTone} from '../../state/model.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import {getPlanBindings} from './bindings.ts';
 import {initialFlow} from './flow.ts';
 import {selectPlan, type PlanModel} from './select.ts';
-import {whyNotLeave, type PlanState} from './state.ts';
+import {getPlanBusyReason, type PlanState} from './state.ts';
 import {updatePlan} from './update.ts';
 
-export const planScreen: Screen<PlanState, PlanModel, Pick<PlanState, 'release' | 'goal' | 'word'>> = {
-	open: ({release, goal, word}) => ({...initialFlow, kind: 'plan', release, goal, word}),
+export const planScreen: Screen<PlanState, PlanModel, Pick<PlanState, 'release' | 'actionRequest' | 'clientDeadOverride'>> = {
+	open: ({release, actionRequest, clientDeadOverride: word}) => ({...initialFlow, kind: 'plan', release, actionRequest, clientDeadOverride: word}),
 	update: updatePlan,
 	select: selectPlan,
-	bindings: planBindings,
+	bindings: getPlanBindings,
 	helpTitle: ({startedAt}) => startedAt === null ? 'plan' : 'action progress',
-	header: ({release, goal, plan}) => ({crumbs: releaseCrumbs(release), title: toned(describeRequest(goal, release.name, plan.value).label, 'accent'), loading: plan}),
-	busyReason: whyNotLeave,
+	header: ({release, actionRequest, plan}) => ({crumbs: getReleaseBreadcrumbs(release), title: withTone(describeRequest(actionRequest, release.name, plan.value).label, 'accent'), loading: plan}),
+	busyReason: getPlanBusyReason,
 };

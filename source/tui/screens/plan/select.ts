@@ -1,21 +1,21 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {describeRequest, getAction} from '../../../actions/registry.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
-import {tellPlanned, type ToldPlan} from '../../../core/plan/tell-objects.ts';
+import {summarizePlannedResources, type FormattedPlan} from '../../../core/plan/tell-objects.ts';
 import type {Plan, PlannedObject} from '../../../core/plan/types.ts';
-import type {ToldRole} from '../../../core/print/told.ts';
-import {counted, plural} from '../../../core/text/plural.ts';
+import type {LineStyle} from '../../../core/print/told.ts';
+import {formatCount, formatSafeCount} from '../../../core/text/plural.ts';
 import type {Glyph, Tone} from '../../state/model.ts';
-import {goVerdict, rehearsedModel, saidOfRehearsal, stopWords, type RehearsedModel, type Verdict} from '../../state/rehearsed.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {takenFields} from '../../state/taken-fields.ts';
-import type {SaidModel} from '../../state/text-model.ts';
+import {buildGoVerdict, selectPlanSummary, selectPlanningNotice, getBlockerHint, type PlanSummaryModel, type PreflightVerdictModel} from '../../state/rehearsed.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {listForcedFields} from '../../state/taken-fields.ts';
+import type {NoticeModel} from '../../state/text-model.ts';
 import {hasStarted} from './flow.ts';
 import {selectRun, type RunModel} from './run/select.ts';
-import {planLines, type PlanLine, type PlanState} from './state.ts';
+import {listPlanLines, type PlanLine, type PlanState} from './state.ts';
 
 export type PlanLineModel =
-	| {readonly kind: 'member'; readonly number: string; readonly release: string; readonly deed: string; readonly verdict: string; readonly tone: Tone; readonly after: string; readonly current: boolean}
+	| {readonly kind: 'member'; readonly number: string; readonly release: string; readonly activity: string; readonly verdict: string; readonly tone: Tone; readonly after: string; readonly current: boolean}
 	| {readonly kind: 'member-reason'; readonly tone: Tone; readonly glyph: Glyph; readonly text: string; readonly current: boolean}
 	| {readonly kind: 'reason'; readonly tone: Tone; readonly mark: string; readonly text: string; readonly object: string | null; readonly current: boolean}
 	| {readonly kind: 'object'; readonly tone: Tone; readonly change: string; readonly address: string; readonly why: string; readonly current: boolean}
@@ -23,7 +23,7 @@ export type PlanLineModel =
 	| {readonly kind: 'step'; readonly tone: Tone; readonly number: string; readonly title: string; readonly command: string | null; readonly current: boolean}
 	| {readonly kind: 'note'; readonly text: string; readonly current: boolean};
 
-export type PlannedModel = RehearsedModel & {
+export type PlanPreviewModel = PlanSummaryModel & {
 	readonly where: string;
 	readonly lines: readonly PlanLineModel[];
 	/** A summary of the resource changes and hooks. Null for a group. */
@@ -32,25 +32,25 @@ export type PlannedModel = RehearsedModel & {
 	readonly detail: readonly string[];
 };
 
-export type PlanModel = {readonly kind: 'plan'; readonly body: PlannedModel | RunModel | SaidModel};
+export type PlanModel = {readonly kind: 'plan'; readonly body: PlanPreviewModel | RunModel | NoticeModel};
 
-const changes: Readonly<Record<PlannedObject['change'], {readonly word: string; readonly tone: Tone}>> = {
-	create: {word: 'created', tone: 'plain'},
-	patch: {word: 'changed', tone: 'plain'},
-	delete: {word: 'deleted', tone: 'attention'},
-	keep: {word: 'kept', tone: 'quiet'},
-	same: {word: 'same', tone: 'quiet'},
-	unknown: {word: 'unknown', tone: 'attention'},
+const resourceChangeStyles: Readonly<Record<PlannedObject['change'], {readonly label: string; readonly tone: Tone}>> = {
+	create: {label: 'created', tone: 'plain'},
+	patch: {label: 'changed', tone: 'plain'},
+	delete: {label: 'deleted', tone: 'attention'},
+	keep: {label: 'kept', tone: 'quiet'},
+	same: {label: 'same', tone: 'quiet'},
+	unknown: {label: 'unknown', tone: 'attention'},
 };
 
-const refusedChange = {word: 'rejected', tone: 'bad'} as const;
+const rejectedChangeStyle = {label: 'rejected', tone: 'bad'} as const;
 
 /** Old and new values avoid red and green, which would suggest bad and good. Their markers distinguish them. */
-const fieldTones: Readonly<Record<ToldRole, Tone>> = {
+const fieldTones: Readonly<Record<LineStyle, Tone>> = {
 	good: 'fine', attention: 'attention', bad: 'bad', quiet: 'quiet', strong: 'strong', before: 'progress', after: 'accent', plain: 'plain',
 };
 
-const lineModel = (line: PlanLine, current: boolean): PlanLineModel => {
+const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 	switch (line.kind) {
 		case 'reason': {
 			const {acknowledged, code, message, object} = line.reason;
@@ -61,7 +61,7 @@ const lineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 
 		case 'object': {
 			const {change, address, why, refusal} = line.object;
-			const {word, tone} = refusal === null ? changes[change] : refusedChange;
+			const {label: word, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
 			return {
 				kind: 'object', tone, change: word, address, why, current,
 			};
@@ -87,10 +87,10 @@ const lineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 	}
 };
 
-const detailOf = (line: PlanLine | undefined): readonly string[] => {
+const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] => {
 	switch (line?.kind) {
 		case 'reason': {
-			return [stopWords(line.reason)];
+			return [getBlockerHint(line.reason)];
 		}
 
 		case 'object': {
@@ -115,48 +115,48 @@ const detailOf = (line: PlanLine | undefined): readonly string[] => {
 	}
 };
 
-const countsOf = (plan: Plan): string => {
+const formatPlanCounts = (plan: Plan): string => {
 	const {objects, hooks, prunes, policy, steps} = plan;
 	if (policy === null) {
 		const written = steps.flatMap(({patch}) => patch === null ? [] : [patch.subject]);
-		const live = written.filter(subject => subject === 'object').length;
-		return `${live === 0 ? 'no resources changed' : `${counted(live, 'live resource')} changed`}; ${plural(written.length - live, 'release record')} written`;
+		const resourceCount = written.filter(subject => subject === 'object').length;
+		return `${resourceCount === 0 ? 'no resources changed' : `${formatCount(resourceCount, 'live resource')} changed`}; ${formatSafeCount(written.length - resourceCount, 'release record')} written`;
 	}
 
-	const taken = takenFields(plan).length;
+	const forcedFieldCount = listForcedFields(plan).length;
 	return [
-		tellPlanned(objects),
-		...taken === 0 ? [] : [`${counted(taken, 'field conflict')} forced`],
+		summarizePlannedResources(objects),
+		...forcedFieldCount === 0 ? [] : [`${formatCount(forcedFieldCount, 'field conflict')} forced`],
 		`hooks: ${hooks.length === 0 ? 'none' : hooks.join(', ')}`,
-		...prunes.length === 0 ? [] : [`${plural(prunes.length, 'record')} deleted`],
+		...prunes.length === 0 ? [] : [`${formatSafeCount(prunes.length, 'record')} deleted`],
 	].join(' '.repeat(3));
 };
 
-const verdictOf = ({verdict, reasons, unavailable}: Plan): Verdict => verdict === 'stop'
-	? {glyph: 'broken', tone: 'bad', text: `STOP, ${plural(reasons.filter(({acknowledged}) => !acknowledged).length, 'blocker')}`}
-	: goVerdict(reasons.length, unavailable);
+const getPlanVerdict = ({verdict, reasons, unavailable}: Plan): PreflightVerdictModel => verdict === 'stop'
+	? {glyph: 'broken', tone: 'bad', text: `STOP, ${formatSafeCount(reasons.filter(({acknowledged}) => !acknowledged).length, 'blocker')}`}
+	: buildGoVerdict(reasons.length, unavailable);
 
-const deedOf = (goal: ActionRequest, plan: Plan): string => getAction(goal.kind).describePlan(plan).heading ?? `${describeRequest(goal, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
+const formatPlanHeading = (actionRequest: ActionRequest, plan: Plan): string => getAction(actionRequest.kind).describePlan(plan).heading ?? `${describeRequest(actionRequest, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
 
-const selectPlanned = (state: PlanState, plan: ToldPlan, {now}: Surroundings): PlannedModel => {
-	const lines = planLines(plan);
+const selectPlanPreview = (state: PlanState, plan: FormattedPlan, {now}: ScreenContext): PlanPreviewModel => {
+	const lines = listPlanLines(plan);
 	const cursor = Math.min(state.cursor, Math.max(lines.length - 1, 0));
 	return {
-		...rehearsedModel(state.plan, plan.digest, verdictOf(plan), now),
-		where: `${plan.where}: ${deedOf(state.goal, plan)}`,
-		lines: lines.map((line, index) => lineModel(line, index === cursor)),
-		counts: countsOf(plan),
-		detail: detailOf(lines[cursor]),
+		...selectPlanSummary(state.plan, plan.digest, getPlanVerdict(plan), now),
+		where: `${plan.where}: ${formatPlanHeading(state.actionRequest, plan)}`,
+		lines: lines.map((line, index) => toPlanLineModel(line, index === cursor)),
+		counts: formatPlanCounts(plan),
+		detail: formatPlanLineDetails(lines[cursor]),
 	};
 };
 
-const bodyOf = (state: PlanState, surroundings: Surroundings): PlanModel['body'] => {
+const selectPlanBody = (state: PlanState, context: ScreenContext): PlanModel['body'] => {
 	const {plan} = state;
 	if (hasStarted(state)) {
-		return selectRun(state, surroundings);
+		return selectRun(state, context);
 	}
 
-	return plan.problem !== null || plan.value === null ? saidOfRehearsal(plan) : selectPlanned(state, plan.value, surroundings);
+	return plan.problem !== null || plan.value === null ? selectPlanningNotice(plan) : selectPlanPreview(state, plan.value, context);
 };
 
-export const selectPlan = (state: PlanState, surroundings: Surroundings): PlanModel => ({kind: 'plan', body: bodyOf(state, surroundings)});
+export const selectPlan = (state: PlanState, context: ScreenContext): PlanModel => ({kind: 'plan', body: selectPlanBody(state, context)});

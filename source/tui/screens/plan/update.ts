@@ -1,104 +1,104 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
-import {joinAnd} from '../../../core/ledger/words.ts';
-import {contextToConfirm} from '../../../core/plan/context-to-confirm.ts';
-import {ownersToName} from '../../../core/plan/owners-to-name.ts';
-import type {ToldPlan} from '../../../core/plan/tell-objects.ts';
+import {joinWithAnd} from '../../../core/ledger/words.ts';
+import {getContextToConfirm} from '../../../core/plan/context-to-confirm.ts';
+import {listOwnersToConfirm} from '../../../core/plan/owners-to-name.ts';
+import type {FormattedPlan} from '../../../core/plan/tell-objects.ts';
 import type {Plan, PlannedField} from '../../../core/plan/types.ts';
-import {counted} from '../../../core/text/plural.ts';
-import type {Verb} from '../../keys/table.ts';
+import {formatCount} from '../../../core/text/plural.ts';
+import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent, EffectRequest} from '../../state/effect.ts';
-import {copied} from '../../state/intent.ts';
-import {follow} from '../../state/loading.ts';
-import {ask, next, type Outcome} from '../../state/outcome.ts';
-import {confirmSteps, type Question} from '../../state/question.ts';
-import {takenFields} from '../../state/taken-fields.ts';
-import {askWord, otherLock} from '../../state/word.ts';
-import {askToConfirm, createUpdate, followRun, replan, type Flow} from './flow.ts';
-import {blockersOf, isDeed, lineAtCursor, planLines, reasonInHand, runsHelm, undoOf, whyNotRun, type PlanState} from './state.ts';
+import {copyToClipboard} from '../../state/intent.ts';
+import {applyEffectReport} from '../../state/loading.ts';
+import {withIntents, nextState, type ScreenUpdate} from '../../state/outcome.ts';
+import {buildConfirmationSteps, type Question} from '../../state/question.ts';
+import {listForcedFields} from '../../state/taken-fields.ts';
+import {buildLockOverridePrompt, formatExpiredOverride} from '../../state/word.ts';
+import {askToConfirm, createFlowUpdate, applyRunReport, replan, type Flow} from './flow.ts';
+import {getPlanBlockers, isApplyStep, getSelectedPlanLine, listPlanLines, findBlockerToAcknowledge, runsHelm, getUndoBackupId, getRunDisabledReason, type PlanState} from './state.ts';
 
-type Next = Outcome<PlanState>;
+type PlanUpdate = ScreenUpdate<PlanState>;
 
-const planEffect = ({release, goal, acknowledged, word}: PlanState): EffectRequest => ({
-	use: 'rehearse', key: 'plan', mode: 'latest', input: {
-		release, goal, acknowledge: acknowledged, clientDead: word?.reason ?? null,
+const requestPlan = ({release, actionRequest, acknowledged, clientDeadOverride: word}: PlanState): EffectRequest => ({
+	use: 'planAction', key: 'plan', mode: 'latest', input: {
+		release, actionRequest, acknowledge: acknowledged, clientDead: word?.reason ?? null,
 	},
 });
 
-const holderOf = ({owner}: PlannedField): string => owner?.words ?? owner?.manager ?? 'an unknown field manager';
+const formatFieldManager = ({owner}: PlannedField): string => owner?.label ?? owner?.manager ?? 'an unknown field manager';
 
 /** Describes the fields that `--force-conflicts` takes from other field managers. Returns null if there are none. */
-const takenWords = (plan: Pick<Plan, 'objects'>): string | null => {
-	const taken = takenFields(plan);
-	return taken.length === 0 ? null : `Takes ownership of ${counted(taken.length, 'field')} from ${joinAnd([...new Set(taken.map(field => holderOf(field)))])}.`;
+const describeForcedFields = (plan: Pick<Plan, 'objects'>): string | null => {
+	const forcedFields = listForcedFields(plan);
+	return forcedFields.length === 0 ? null : `Takes ownership of ${formatCount(forcedFields.length, 'field')} from ${joinWithAnd([...new Set(forcedFields.map(field => formatFieldManager(field)))])}.`;
 };
 
-const confirmation = (plan: Plan, goal: ActionRequest): Question => {
+const buildPlanConfirmation = (plan: Plan, actionRequest: ActionRequest): Question => {
 	const {release, where} = plan;
-	const taken = takenWords(plan);
-	const context = contextToConfirm(plan);
+	const forcedFields = describeForcedFields(plan);
+	const context = getContextToConfirm(plan);
 	return {
 		id: 'confirm',
-		title: `${where}: ${describeRequest(goal, release.name, plan).label}`,
+		title: `${where}: ${describeRequest(actionRequest, release.name, plan).label}`,
 		lines: [
-			...taken === null ? [] : [taken],
+			...forcedFields === null ? [] : [forcedFields],
 			context === null ? 'Type the release name to confirm.' : 'This context is protected: type its name, then the release name.',
 		],
-		steps: confirmSteps(context, ownersToName(plan), {prompt: 'release:', expected: release.name}),
+		steps: buildConfirmationSteps(context, listOwnersToConfirm(plan), {prompt: 'release:', expected: release.name}),
 	};
 };
 
-const interruption = (plan: Plan): Question => ({
+const buildInterruptPrompt = (plan: Plan): Question => ({
 	id: 'interrupt',
 	title: 'Interrupt Helm?',
 	lines: [`Helm will not finish: ${describeHelmRun(plan).interruptedDetail}.`, 'Helm keeps running until you confirm. Press Escape to dismiss.'],
 	steps: [{prompt: 'Type interrupt:', expected: 'interrupt'}],
 });
 
-const acknowledge = (state: PlanState): Next => {
-	const code = reasonInHand(state)?.acknowledge ?? null;
+const acknowledgeBlocker = (state: PlanState): PlanUpdate => {
+	const code = findBlockerToAcknowledge(state)?.acknowledge ?? null;
 	return code === null
-		? next(state)
-		: replan(flow, {...state, acknowledged: [...state.acknowledged, code]}, `Acknowledged ${code}. Replanning.`);
+		? nextState(state)
+		: replan(planFlow, {...state, acknowledged: [...state.acknowledged, code]}, `Acknowledged ${code}. Replanning.`);
 };
 
-const askClientDead = (state: PlanState): Next => {
+const promptForLockOverride = (state: PlanState): PlanUpdate => {
 	const revision = state.plan.value?.from ?? null;
-	return revision === null ? next(state) : ask(state, {kind: 'ask', question: askWord(state.release.name, revision)});
+	return revision === null ? nextState(state) : withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
 };
 
-const copy = (state: PlanState): Next => {
+const copyPlanCommand = (state: PlanState): PlanUpdate => {
 	const command = state.plan.value?.steps.find(({id}) => id === 'run')?.command ?? null;
-	return command === null ? next(state) : ask(state, copied(quoteCommand(command)));
+	return command === null ? nextState(state) : withIntents(state, copyToClipboard(quoteCommand(command)));
 };
 
 /**
  * Asks for confirmation only if Helm may be running. Helm has exited by the watch phase, and direct writes are never
  * interrupted midway.
  */
-const stopRun = (state: PlanState): Next => {
+const stopRun = (state: PlanState): PlanUpdate => {
 	const plan = state.plan.value;
-	return ask(state, plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan) ? {kind: 'stop', key: 'run'} : {kind: 'ask', question: interruption(plan)});
+	return withIntents(state, plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan) ? {kind: 'stop', key: 'run'} : {kind: 'ask', question: buildInterruptPrompt(plan)});
 };
 
-const onVerb = (state: PlanState, verb: Verb): Next => {
+const handlePlanCommand = (state: PlanState, verb: KeyCommand): PlanUpdate => {
 	switch (verb) {
 		case 'open': {
-			const line = lineAtCursor(state);
-			return line?.kind === 'step' && isDeed(line.step) ? askToConfirm(flow, state) : next(state);
+			const line = getSelectedPlanLine(state);
+			return line?.kind === 'step' && isApplyStep(line.step) ? askToConfirm(planFlow, state) : nextState(state);
 		}
 
 		case 'acknowledge': {
-			return acknowledge(state);
+			return acknowledgeBlocker(state);
 		}
 
 		case 'client-dead': {
-			return askClientDead(state);
+			return promptForLockOverride(state);
 		}
 
 		case 'skip-watch': {
-			return ask(state, {kind: 'stop', key: 'run'});
+			return withIntents(state, {kind: 'stop', key: 'run'});
 		}
 
 		case 'stop': {
@@ -106,82 +106,82 @@ const onVerb = (state: PlanState, verb: Verb): Next => {
 		}
 
 		case 'undo': {
-			const backup = undoOf(state);
+			const backup = getUndoBackupId(state);
 			return backup === null
-				? next(state)
-				: ask(state, {
-					kind: 'open-plan', release: state.release, goal: {kind: 'undo', backup}, word: null,
+				? nextState(state)
+				: withIntents(state, {
+					kind: 'open-plan', release: state.release, actionRequest: {kind: 'undo', backup}, clientDeadOverride: null,
 				});
 		}
 
 		case 'copy': {
-			return copy(state);
+			return copyPlanCommand(state);
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
 /** Selects the first unacknowledged blocker, or else the step that applies the change. */
-const cursorFor = (plan: ToldPlan): number => {
-	const lines = planLines(plan);
-	const stop = lines.findIndex(line => line.kind === 'reason' && !line.reason.acknowledged);
-	const run = lines.findIndex(line => line.kind === 'step' && isDeed(line.step));
-	return Math.max(stop === -1 ? run : stop, 0);
+const getInitialPlanCursor = (plan: FormattedPlan): number => {
+	const lines = listPlanLines(plan);
+	const blockerIndex = lines.findIndex(line => line.kind === 'reason' && !line.reason.acknowledged);
+	const applyIndex = lines.findIndex(line => line.kind === 'step' && isApplyStep(line.step));
+	return Math.max(blockerIndex === -1 ? applyIndex : blockerIndex, 0);
 };
 
-const onEffect = (state: PlanState, event: EffectEvent, now: number): Next => {
+const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): PlanUpdate => {
 	switch (event.use) {
-		case 'rehearse': {
-			const plan = follow(state.plan, event.report, now);
-			return state.word !== null && plan.value !== null && plan.value.from !== state.word.revision
-				? {...replan(flow, {...state, word: null}), intents: [{kind: 'flash', tone: 'wrong', text: otherLock(state.word)}]}
-				: next({...state, plan, cursor: plan.value !== null && plan.value !== state.plan.value ? cursorFor(plan.value) : state.cursor});
+		case 'planAction': {
+			const plan = applyEffectReport(state.plan, event.report, now);
+			return state.clientDeadOverride !== null && plan.value !== null && plan.value.from !== state.clientDeadOverride.revision
+				? {...replan(planFlow, {...state, clientDeadOverride: null}), intents: [{kind: 'flash', tone: 'wrong', text: formatExpiredOverride(state.clientDeadOverride)}]}
+				: nextState({...state, plan, cursor: plan.value !== null && plan.value !== state.plan.value ? getInitialPlanCursor(plan.value) : state.cursor});
 		}
 
 		case 'execute': {
-			return followRun(state, event.report, now, [state.release]);
+			return applyRunReport(state, event.report, now, [state.release]);
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
-const flow: Flow<PlanState, ToldPlan> = {
-	plan: planEffect,
-	execute: ({goal, word}, plan) => ({use: 'execute', key: 'run', mode: 'exclusive', input: {goal, plan, clientDead: word?.reason ?? null}}),
-	lines: planLines,
-	blockers: blockersOf,
-	whyNotRun,
-	confirmation,
+const planFlow: Flow<PlanState, FormattedPlan> = {
+	plan: requestPlan,
+	execute: ({actionRequest, clientDeadOverride: word}, plan) => ({use: 'execute', key: 'run', mode: 'exclusive', input: {actionRequest, plan, clientDead: word?.reason ?? null}}),
+	lines: listPlanLines,
+	blockers: getPlanBlockers,
+	whyNotRun: getRunDisabledReason,
+	confirmation: buildPlanConfirmation,
 	onEvent(state, event, now) {
 		switch (event.kind) {
 			case 'verb': {
-				return onVerb(state, event.verb);
+				return handlePlanCommand(state, event.verb);
 			}
 
 			case 'effect': {
-				return onEffect(state, event.event, now);
+				return handlePlanEffect(state, event.event, now);
 			}
 
 			case 'answer': {
 				if (event.question === 'client-dead') {
 					const revision = state.plan.value?.from ?? null;
-					return replan(flow, {...state, word: revision === null ? null : {revision, reason: event.texts[0] ?? ''}});
+					return replan(planFlow, {...state, clientDeadOverride: revision === null ? null : {revision, reason: event.texts[0] ?? ''}});
 				}
 
-				return event.question === 'interrupt' ? ask(state, {kind: 'stop', key: 'run'}) : next(state);
+				return event.question === 'interrupt' ? withIntents(state, {kind: 'stop', key: 'run'}) : nextState(state);
 			}
 
 			default: {
-				return next(state);
+				return nextState(state);
 			}
 		}
 	},
 };
 
-export const updatePlan = createUpdate(flow);
+export const updatePlan = createFlowUpdate(planFlow);

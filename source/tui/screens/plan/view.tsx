@@ -1,17 +1,17 @@
 import type {ReactElement} from 'react';
-import {SaidView} from '../../components/said-view.tsx';
-import type {ShownModel} from '../../components/shown-model.ts';
-import {PlannedView} from './planned/view.tsx';
+import {NoticeView} from '../../components/said-view.tsx';
+import type {SafeModel} from '../../components/shown-model.ts';
+import {PlanPreviewView} from './planned/view.tsx';
 import {RunView} from './run/view.tsx';
 import type {PlanModel} from './select.ts';
 
-type Properties = {readonly model: Pick<ShownModel<PlanModel>, 'body'>; readonly columns: number; readonly height: number};
+type PlanViewProperties = {readonly model: Pick<SafeModel<PlanModel>, 'body'>; readonly columns: number; readonly height: number};
 
 /** Renders the plan or the run of an action, for one release or for a group. */
-export const PlanView = ({model: {body}, columns, height}: Properties): ReactElement => {
+export const PlanView = ({model: {body}, columns, height}: PlanViewProperties): ReactElement => {
 	switch (body.kind) {
 		case 'planned': {
-			return <PlannedView model={body} columns={columns} height={height}/>;
+			return <PlanPreviewView model={body} columns={columns} height={height}/>;
 		}
 
 		case 'run': {
@@ -19,7 +19,7 @@ export const PlanView = ({model: {body}, columns, height}: Properties): ReactEle
 		}
 
 		case 'said': {
-			return <SaidView model={body} columns={columns} height={height}/>;
+			return <NoticeView model={body} columns={columns} height={height}/>;
 		}
 	}
 };

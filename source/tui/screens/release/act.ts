@@ -1,13 +1,13 @@
 import {parsePositionals} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
-import type {Verb} from '../../keys/table.ts';
-import {ask, next, type Outcome} from '../../state/outcome.ts';
+import type {KeyCommand} from '../../keys/table.ts';
+import {withIntents, nextState, type ScreenUpdate} from '../../state/outcome.ts';
 import {openPlan} from './choose.ts';
-import {goalInHand} from './decision/lines.ts';
+import {findSuggestedAction} from './decision/lines.ts';
 import type {ReleaseState} from './state.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
-export const onActionAnswer = (state: ReleaseState, question: string, answer: string): Outcome<ReleaseState> | null => {
+export const handleActionAnswer = (state: ReleaseState, question: string, answer: string): ScreenUpdate<ReleaseState> | null => {
 	const action = findAction(question);
 	if (action === null) {
 		return null;
@@ -15,30 +15,30 @@ export const onActionAnswer = (state: ReleaseState, question: string, answer: st
 
 	const request = parsePositionals(action, answer.match(/\S+/gv) ?? []);
 	if (!request.ok) {
-		return ask(state, {kind: 'flash', tone: 'wrong', text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim()});
+		return withIntents(state, {kind: 'flash', tone: 'wrong', text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim()});
 	}
 
-	return request.value === null ? next(state) : ask(state, openPlan(state, request.value));
+	return request.value === null ? nextState(state) : withIntents(state, openPlan(state, request.value));
 };
 
 /** Handles an action's key on any tab of a release. Returns null for other keys. */
-export const onAct = (state: ReleaseState, verb: Verb): Outcome<ReleaseState> | null => {
+export const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdate<ReleaseState> | null => {
 	const opens = findAction(verb)?.key.opens;
 	if (opens === undefined) {
 		return null;
 	}
 
-	const {release, word} = state;
+	const {release, clientDeadOverride: word} = state;
 	if (opens.kind === 'screen') {
-		return ask(state, {kind: `open-${opens.screen}`, release, word});
+		return withIntents(state, {kind: `open-${opens.screen}`, release, clientDeadOverride: word});
 	}
 
-	const request = opens.kind === 'plan' ? opens.request : goalInHand(state, verb);
+	const request = opens.kind === 'plan' ? opens.request : findSuggestedAction(state, verb);
 	if (request !== null) {
-		return ask(state, openPlan(state, request));
+		return withIntents(state, openPlan(state, request));
 	}
 
 	return opens.kind === 'prompt'
-		? ask(state, {kind: 'ask', question: {id: verb, title: opens.title(release.name), lines: [opens.help], steps: [{prompt: opens.prompt, expected: null}]}})
-		: next(state);
+		? withIntents(state, {kind: 'ask', question: {id: verb, title: opens.title(release.name), lines: [opens.help], steps: [{prompt: opens.prompt, expected: null}]}})
+		: nextState(state);
 };

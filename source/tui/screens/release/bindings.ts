@@ -1,42 +1,42 @@
 import {listActions} from '../../../actions/registry.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import type {Tab} from '../../state/intent.ts';
-import {revisionBefore} from './choose.ts';
-import {decisionAtCursor, findingOf, goalInHand, goalOf, optionInHand, type DecisionLine} from './decision/lines.ts';
-import {blockAtCursor, blocksOf, isUnfolded} from './drift/lines.ts';
-import {chosenRevision, isDriftTab, isPartTab, isWatching, revisionsOf, type DriftTabName, type ReleaseState} from './state.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import type {ReleaseTab} from '../../state/intent.ts';
+import {getPreviousRevisionNumber} from './choose.ts';
+import {getSelectedTriageLine, getSelectedFinding, findSuggestedAction, optionToActionRequest, getActiveOption, type TriageLine} from './decision/lines.ts';
+import {getSelectedBlock, getResourceBlocks, isBlockExpanded} from './drift/lines.ts';
+import {getSelectedRevision, isDriftTab, isRecordPartTab, isWatchingLock, getLoadedRevisions, type DriftTabName, type ReleaseState} from './state.ts';
 
-const tabKeys: readonly Binding[] = [
+const tabBindings: readonly Binding[] = [
 	bind('next-tab'), bind('previous-tab'), bind('tab-decision'), bind('tab-history'), bind('tab-drift'), bind('tab-live'), bind('tab-values'), bind('tab-manifest'), bind('tab-hooks'), bind('tab-record'),
 ];
 
-const unread = ({opened}: ReleaseState): string | null => opened.value === null ? 'the release is still loading' : null;
+const getLoadingReason = ({opened}: ReleaseState): string | null => opened.value === null ? 'the release is still loading' : null;
 
 /** Rollback and undo are left out: each tab binds them with its own hints. */
-const actionBindings = (state: ReleaseState): readonly Binding[] => listActions().filter(({name}) => name !== 'rollback' && name !== 'undo').map(action => {
+const getActionBindings = (state: ReleaseState): readonly Binding[] => listActions().filter(({name}) => name !== 'rollback' && name !== 'undo').map(action => {
 	const {opens} = action.key;
-	const notSuggested = opens.kind === 'suggestion' && goalInHand(state, action.name) === null ? opens.unavailable : null;
-	return bind(action, {unavailable: opens.kind === 'screen' ? null : unread(state) ?? notSuggested});
+	const notSuggested = opens.kind === 'suggestion' && findSuggestedAction(state, action.name) === null ? opens.unavailable : null;
+	return bind(action, {unavailable: opens.kind === 'screen' ? null : getLoadingReason(state) ?? notSuggested});
 });
 
-const rollback = (state: ReleaseState, hint: boolean | string): Binding => bind('rollback', {hint, unavailable: unread(state)});
+const bindRollback = (state: ReleaseState, hint: boolean | string): Binding => bind('rollback', {hint, unavailable: getLoadingReason(state)});
 
-const clientDead = (state: ReleaseState): Binding => {
+const bindLockOverride = (state: ReleaseState): Binding => {
 	const lock = state.opened.value?.triage.lock ?? null;
 	return bind('client-dead', {
 		hint: (lock !== null && lock.verdict !== 'none' && lock.verdict !== 'stale'),
-		unavailable: lock === null ? 'the latest revision is not pending' : (state.word === null ? null : 'you already confirmed this'),
+		unavailable: lock === null ? 'the latest revision is not pending' : (state.clientDeadOverride === null ? null : 'you already confirmed this'),
 	});
 };
 
 /** Skipping the watch keeps the preliminary diagnosis. */
-const skipWatch = (state: ReleaseState): Binding => {
-	const watched = isWatching(state);
-	return bind('skip-watch', {hint: watched ? 'skip' : false, unavailable: watched ? null : 'no watch is in progress'});
+const bindSkipWatch = (state: ReleaseState): Binding => {
+	const isWatchActive = isWatchingLock(state);
+	return bind('skip-watch', {hint: isWatchActive ? 'skip' : false, unavailable: isWatchActive ? null : 'no watch is in progress'});
 };
 
 /** Binds Enter for the selected line of the Triage tab. */
-const openKey = (line: DecisionLine | null, release: ReleaseState['release']): Binding => {
+const bindTriageEnter = (line: TriageLine | null, release: ReleaseState['release']): Binding => {
 	switch (line?.kind) {
 		case undefined: {
 			return bind('open', {unavailable: 'nothing is selected'});
@@ -52,87 +52,87 @@ const openKey = (line: DecisionLine | null, release: ReleaseState['release']): B
 		}
 
 		case 'option': {
-			const isPlanned = goalOf(line.option, release) !== null;
+			const hasPlan = optionToActionRequest(line.option, release) !== null;
 			const unavailable = line.option.needs === null ? 'this option is manual; press y to copy its command, if any' : `this option requires ${line.option.needs}`;
-			return bind('open', {hint: isPlanned ? 'preview' : false, label: 'preview the plan for this option', unavailable: isPlanned ? null : unavailable});
+			return bind('open', {hint: hasPlan ? 'preview' : false, label: 'preview the plan for this option', unavailable: hasPlan ? null : unavailable});
 		}
 	}
 };
 
-const decisionKeys = (state: ReleaseState): readonly Binding[] => {
-	const line = decisionAtCursor(state);
-	const finding = findingOf(state);
-	const option = optionInHand(state);
+const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
+	const line = getSelectedTriageLine(state);
+	const finding = getSelectedFinding(state);
+	const option = getActiveOption(state);
 	const command = option?.command ?? null;
-	const alone = (state.opened.value?.triage.findings.length ?? 0) > 1 ? null : 'there are no other findings';
-	const unfound = finding === null ? 'there are no findings' : null;
+	const singleItemReason = (state.opened.value?.triage.findings.length ?? 0) > 1 ? null : 'there are no other findings';
+	const noFindingReason = finding === null ? 'there are no findings' : null;
 	return [
-		openKey(line, state.release),
+		bindTriageEnter(line, state.release),
 		bind('copy', {hint: command !== null, unavailable: command === null ? option?.needs ?? 'there is no command to copy' : null}),
-		bind('next', {hint: alone === null ? 'next finding' : false, label: 'next finding', unavailable: alone}),
-		bind('previous', {label: 'previous finding', unavailable: alone}),
-		clientDead(state),
-		skipWatch(state),
-		bind('evidence', {hint: unfound === null, unavailable: unfound}),
-		bind('runbook', {hint: unfound === null, unavailable: unfound}),
-		rollback(state, option?.id !== 'rollback'),
+		bind('next', {hint: singleItemReason === null ? 'next finding' : false, label: 'next finding', unavailable: singleItemReason}),
+		bind('previous', {label: 'previous finding', unavailable: singleItemReason}),
+		bindLockOverride(state),
+		bindSkipWatch(state),
+		bind('evidence', {hint: noFindingReason === null, unavailable: noFindingReason}),
+		bind('runbook', {hint: noFindingReason === null, unavailable: noFindingReason}),
+		bindRollback(state, option?.id !== 'rollback'),
 	];
 };
 
-const undo = (hint: boolean): Binding => bind('undo', {hint, label: 'list and restore backups of this release'});
+const bindUndo = (hint: boolean): Binding => bind('undo', {hint, label: 'list and restore backups of this release'});
 
-const historyKeys = (state: ReleaseState): readonly Binding[] => {
-	const chosen = chosenRevision(state)?.revision ?? null;
-	const nameless = chosen === null ? 'this release record has no revision number' : null;
-	const alone = revisionsOf(state).length < 2 ? 'there is only one revision' : null;
-	const before = revisionBefore(state);
+const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
+	const selectedRevision = getSelectedRevision(state)?.revision ?? null;
+	const noRevisionReason = selectedRevision === null ? 'this release record has no revision number' : null;
+	const singleItemReason = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
+	const previousRevision = getPreviousRevisionNumber(state);
 	return [
-		bind('open', {hint: 'record', label: 'open the release record of this revision', unavailable: chosenRevision(state) === null ? 'no revision is selected' : null}),
+		bind('open', {hint: 'record', label: 'open the release record of this revision', unavailable: getSelectedRevision(state) === null ? 'no revision is selected' : null}),
 		bind('mark', {
-			hint: state.marked === null ? true : (state.marked === chosen ? 'unmark' : `diff rev ${state.marked}`),
-			label: state.marked === null ? 'mark this revision for comparison' : (state.marked === chosen ? 'unmark this revision' : `compare with revision ${state.marked}`),
-			unavailable: alone ?? nameless,
+			hint: state.marked === null ? true : (state.marked === selectedRevision ? 'unmark' : `diff rev ${state.marked}`),
+			label: state.marked === null ? 'mark this revision for comparison' : (state.marked === selectedRevision ? 'unmark this revision' : `compare with revision ${state.marked}`),
+			unavailable: singleItemReason ?? noRevisionReason,
 		}),
-		bind('diff', {hint: before === null ? true : `diff rev ${before}`, label: before === null ? 'compare with the previous revision' : `compare with revision ${before}`, unavailable: nameless ?? (before === null ? 'the history has no older revision' : null)}),
-		rollback(state, state.history.cursor === 0 ? true : 'roll back here'),
-		undo(state.acts.value?.some(({backupId}) => backupId !== null) === true),
+		bind('diff', {hint: previousRevision === null ? true : `diff rev ${previousRevision}`, label: previousRevision === null ? 'compare with the previous revision' : `compare with revision ${previousRevision}`, unavailable: noRevisionReason ?? (previousRevision === null ? 'the history has no older revision' : null)}),
+		bindRollback(state, state.history.cursor === 0 ? true : 'roll back here'),
+		bindUndo(state.acts.value?.some(({backupId}) => backupId !== null) === true),
 		bind('machine', {hint: true}),
-		clientDead(state),
+		bindLockOverride(state),
 	];
 };
 
-const textKeys = (state: ReleaseState, tab: Tab): readonly Binding[] => {
-	const alone = revisionsOf(state).length < 2 ? 'there is only one revision' : null;
+const getTextTabBindings = (state: ReleaseState, tab: ReleaseTab): readonly Binding[] => {
+	const singleItemReason = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
 	return [
 		bind('filter', {hint: 'search', label: 'search the text'}),
 		bind('next-match'),
 		bind('previous-match'),
-		bind('previous', {hint: 'older', label: 'show the previous revision', unavailable: alone}),
-		bind('next', {hint: 'newer', label: 'show the next revision', unavailable: alone}),
+		bind('previous', {hint: 'older', label: 'show the previous revision', unavailable: singleItemReason}),
+		bind('next', {hint: 'newer', label: 'show the next revision', unavailable: singleItemReason}),
 		bind('wrap', {hint: true}),
 		bind('left'),
 		bind('right'),
 		...tab === 'values' ? [bind('all', {hint: state.computed ? 'user values' : true, label: state.computed ? 'show user-supplied values only' : 'show computed values, including chart defaults'})] : [],
-		rollback(state, false),
+		bindRollback(state, false),
 	];
 };
 
-const driftKeys = (state: ReleaseState, tab: DriftTabName): readonly Binding[] => {
+const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Binding[] => {
 	const {server} = state.comparison;
 	const view = state.comparison[tab];
-	const block = blockAtCursor(state, tab);
-	const nowhere = block === null ? 'no resource is selected' : null;
-	const empty = block?.hidden.length === 0 ? 'this resource has nothing to expand' : null;
-	const isOpen = block !== null && isUnfolded(view, block);
-	const difference = tab === 'drift' ? 'difference' : 'unhealthy resource';
-	const folded = tab === 'drift' ? 'ignored differences' : 'ready pods';
+	const block = getSelectedBlock(state, tab);
+	const noSelectionReason = block === null ? 'no resource is selected' : null;
+	const nothingHiddenReason = block?.hidden.length === 0 ? 'this resource has nothing to expand' : null;
+	const isExpanded = block !== null && isBlockExpanded(view, block);
+	const jumpTargetLabel = tab === 'drift' ? 'difference' : 'unhealthy resource';
+	const hiddenItemsLabel = tab === 'drift' ? 'ignored differences' : 'ready pods';
 	return [
-		bind('next', {hint: 'next', label: `next ${difference}`}),
-		bind('previous', {label: `previous ${difference}`}),
-		bind('fold', {hint: isOpen ? 'collapse' : true, label: `${isOpen ? 'collapse' : 'expand'} ${folded} in this resource`, unavailable: nowhere ?? empty}),
-		bind('all', {hint: view.all ? 'collapse all' : 'expand all', label: `${view.all ? 'collapse' : 'expand'} ${folded} in all resources`, unavailable: blocksOf(state, tab).some(({hidden}) => hidden.length > 0) ? null : 'there is nothing to expand'}),
-		bind('yaml', {hint: true, unavailable: nowhere}),
-		bind('open', {label: 'open the resource YAML', unavailable: nowhere}),
+		bind('next', {hint: 'next', label: `next ${jumpTargetLabel}`}),
+		bind('previous', {label: `previous ${jumpTargetLabel}`}),
+		bind('fold', {hint: isExpanded ? 'collapse' : true, label: `${isExpanded ? 'collapse' : 'expand'} ${hiddenItemsLabel} in this resource`, unavailable: noSelectionReason ?? nothingHiddenReason}),
+		bind('all', {hint: view.all ? 'collapse all' : 'expand all', label: `${view.all ? 'collapse' : 'expand'} ${hiddenItemsLabel} in all resources`, unavailable: getResourceBlocks(state, tab).some(({hidden}) => hidden.length > 0) ? null : 'there is nothing to expand'}),
+		bind('yaml', {hint: true, unavailable: noSelectionReason}),
+		bind('open', {label: 'open the resource YAML', unavailable: noSelectionReason}),
 		bind('filter', {hint: 'search', label: 'search the text'}),
 		bind('next-match'),
 		bind('previous-match'),
@@ -140,19 +140,19 @@ const driftKeys = (state: ReleaseState, tab: DriftTabName): readonly Binding[] =
 		bind('wrap', {hint: true}),
 		bind('left'),
 		bind('right'),
-		rollback(state, false),
+		bindRollback(state, false),
 	];
 };
 
-export const releaseBindings = (state: ReleaseState): readonly Binding[] => [
-	...moving,
-	...state.tab === 'decision' ? decisionKeys(state) : [],
-	...state.tab === 'history' ? historyKeys(state) : [],
-	...isDriftTab(state.tab) ? driftKeys(state, state.tab) : [],
-	...isPartTab(state.tab) || state.tab === 'record' ? textKeys(state, state.tab) : [],
-	...actionBindings(state),
-	...state.tab === 'history' ? [] : [undo(false)],
+export const getReleaseBindings = (state: ReleaseState): readonly Binding[] => [
+	...navigationBindings,
+	...state.tab === 'decision' ? getTriageBindings(state) : [],
+	...state.tab === 'history' ? getHistoryBindings(state) : [],
+	...isDriftTab(state.tab) ? getDriftBindings(state, state.tab) : [],
+	...isRecordPartTab(state.tab) || state.tab === 'record' ? getTextTabBindings(state, state.tab) : [],
+	...getActionBindings(state),
+	...state.tab === 'history' ? [] : [bindUndo(false)],
 	bind('reload'),
-	...tabKeys,
+	...tabBindings,
 	bind('back', {hint: true}),
 ];

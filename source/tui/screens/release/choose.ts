@@ -1,98 +1,98 @@
 import type {ActionRequest} from '../../../actions/action.ts';
-import {stateKey} from '../../../core/object/stored-object.ts';
+import {getRecordCacheKey} from '../../../core/object/stored-object.ts';
 import type {EffectRequest} from '../../state/effect.ts';
-import type {Intent, Tab} from '../../state/intent.ts';
+import type {Intent, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded} from '../../state/loading.ts';
-import {next, type Outcome} from '../../state/outcome.ts';
-import {settle} from '../../state/scroll.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {withText} from '../../state/text-pane.ts';
-import {compare} from './drift/model.ts';
-import {recordText} from './record.ts';
-import {chosenRevision, historyRows, isDriftTab, isPartTab, partOf, revisionsOf, type ReleaseState} from './state.ts';
+import {nextState, type ScreenUpdate} from '../../state/outcome.ts';
+import {clampListPosition} from '../../state/scroll.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {setPaneText} from '../../state/text-pane.ts';
+import {ensureDriftCheck} from './drift/model.ts';
+import {buildRecordTabLines} from './record.ts';
+import {getSelectedRevision, getHistoryPageSize, isDriftTab, isRecordPartTab, getTabRecordPart, getLoadedRevisions, type ReleaseState} from './state.ts';
 
-type Next = Outcome<ReleaseState>;
+type NavigationUpdate = ScreenUpdate<ReleaseState>;
 
-export const reading = (state: ReleaseState): EffectRequest => ({
-	use: 'triage-release', key: 'open', mode: 'latest', input: {...state.release, clientDead: state.word?.reason ?? null, settle: false},
+export const requestTriage = (state: ReleaseState): EffectRequest => ({
+	use: 'triage-release', key: 'open', mode: 'latest', input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, settle: false},
 });
 
-const readingActs = ({release}: ReleaseState): EffectRequest => ({
+const requestAuditEntries = ({release}: ReleaseState): EffectRequest => ({
 	use: 'read-acts', key: 'acts', mode: 'latest', input: release,
 });
 
 /** Reloads the release, and the journal if it was already loaded. */
-export const readingAgain = (state: ReleaseState): readonly EffectRequest[] => [reading(state), ...state.acts.value === null ? [] : [readingActs(state)]];
+export const requestReleaseRefresh = (state: ReleaseState): readonly EffectRequest[] => [requestTriage(state), ...state.acts.value === null ? [] : [requestAuditEntries(state)]];
 
 /** Loads the journal the first time the History tab is opened. */
-const withActs = (state: ReleaseState): Next => {
+const ensureAuditEntries = (state: ReleaseState): NavigationUpdate => {
 	const {value, busy, problem} = state.acts;
-	return value === null && !busy && problem === null ? next({...state, acts: {...state.acts, busy: true}}, [readingActs(state)]) : next(state);
+	return value === null && !busy && problem === null ? nextState({...state, acts: {...state.acts, busy: true}}, [requestAuditEntries(state)]) : nextState(state);
 };
 
 /** Loads the text of the active tab if the selected revision or record part has changed. */
-const withPart = (state: ReleaseState): Next => {
+const ensureRecordPart = (state: ReleaseState): NavigationUpdate => {
 	const {tab} = state;
 	const history = state.opened.value?.history ?? null;
-	const revision = chosenRevision(state);
-	if (!isPartTab(tab) || history === null || revision === null) {
-		return next(state);
+	const revision = getSelectedRevision(state);
+	if (!isRecordPartTab(tab) || history === null || revision === null) {
+		return nextState(state);
 	}
 
-	const part = partOf(state, tab);
-	const of = `${part} ${stateKey(revision.record.object)}`;
-	if (state[tab].of === of) {
-		return next(state);
+	const part = getTabRecordPart(state, tab);
+	const cacheKey = `${part} ${getRecordCacheKey(revision.record.object)}`;
+	if (state[tab].of === cacheKey) {
+		return nextState(state);
 	}
 
 	// Clear the old text so that it does not appear under the new revision's title while loading.
-	return next({...state, [tab]: {...state[tab], of, text: notLoaded}}, [{
+	return nextState({...state, [tab]: {...state[tab], of: cacheKey, text: notLoaded}}, [{
 		use: 'read-part', key: tab, mode: 'latest', input: {history, revision, part},
 	}]);
 };
 
-const withRecord = (state: ReleaseState): ReleaseState => {
-	const revision = chosenRevision(state);
-	return state.tab === 'record' && revision !== null ? {...state, record: withText(state.record, recordText(revision).map(({text}) => text).join('\n'), true)} : state;
+const syncRecordTab = (state: ReleaseState): ReleaseState => {
+	const revision = getSelectedRevision(state);
+	return state.tab === 'record' && revision !== null ? {...state, record: setPaneText(state.record, buildRecordTabLines(revision).map(({text}) => text).join('\n'), true)} : state;
 };
 
-export const shown = (state: ReleaseState): Next => {
+export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
 	if (state.tab === 'history') {
-		return withActs(state);
+		return ensureAuditEntries(state);
 	}
 
-	return isDriftTab(state.tab) ? compare(state) : withPart(withRecord(state));
+	return isDriftTab(state.tab) ? ensureDriftCheck(state) : ensureRecordPart(syncRecordTab(state));
 };
 
 /** Selects a revision by its index in the history. The selection applies to all tabs. */
-export const choose = (state: ReleaseState, cursor: number, surroundings: Surroundings): Next => {
-	const history = settle({...state.history, cursor}, revisionsOf(state).length, historyRows(surroundings));
-	const chosen = {...state, history};
-	return shown(history.cursor === state.history.cursor ? chosen : {...chosen, record: {...state.record, top: 0, left: 0}});
+export const goToRevision = (state: ReleaseState, cursor: number, context: ScreenContext): NavigationUpdate => {
+	const history = clampListPosition({...state.history, cursor}, getLoadedRevisions(state).length, getHistoryPageSize(context));
+	const selected = {...state, history};
+	return loadActiveTab(history.cursor === state.history.cursor ? selected : {...selected, record: {...state.record, top: 0, left: 0}});
 };
 
-export const openTab = (state: ReleaseState, tab: Tab): Next => shown({...state, tab});
+export const openTab = (state: ReleaseState, tab: ReleaseTab): NavigationUpdate => loadActiveTab({...state, tab});
 
 /** Opens the Record tab and selects the given revision if it exists. */
-export const openRecord = (state: ReleaseState, revision: number | null, surroundings: Surroundings): Next => {
-	const at = revision === null ? -1 : revisionsOf(state).findIndex(candidate => candidate.revision === revision);
-	return at === -1 ? openTab(state, 'record') : choose({...state, tab: 'record'}, at, surroundings);
+export const openRecord = (state: ReleaseState, revision: number | null, context: ScreenContext): NavigationUpdate => {
+	const index = revision === null ? -1 : getLoadedRevisions(state).findIndex(candidate => candidate.revision === revision);
+	return index === -1 ? openTab(state, 'record') : goToRevision({...state, tab: 'record'}, index, context);
 };
 
-export const openPlan = (state: ReleaseState, goal: ActionRequest): Intent => ({
-	kind: 'open-plan', release: state.release, goal, word: state.word,
+export const openPlan = (state: ReleaseState, actionRequest: ActionRequest): Intent => ({
+	kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride,
 });
 
 /** Returns the highest revision number below the selected one, or null if there is none. */
-export const revisionBefore = (state: ReleaseState): number | null => {
-	const chosen = chosenRevision(state)?.revision ?? null;
-	const lower = revisionsOf(state).flatMap(({revision}) => revision !== null && chosen !== null && revision < chosen ? [revision] : []);
-	return lower.length === 0 ? null : Math.max(...lower);
+export const getPreviousRevisionNumber = (state: ReleaseState): number | null => {
+	const selected = getSelectedRevision(state)?.revision ?? null;
+	const olderRevisions = getLoadedRevisions(state).flatMap(({revision}) => revision !== null && selected !== null && revision < selected ? [revision] : []);
+	return olderRevisions.length === 0 ? null : Math.max(...olderRevisions);
 };
 
 /** Returns null if the history has not loaded yet. */
-export const openDiff = (state: ReleaseState, one: number, other: number): Intent | null => state.opened.value === null
+export const openDiff = (state: ReleaseState, first: number, second: number): Intent | null => state.opened.value === null
 	? null
 	: {
-		kind: 'open-diff', release: state.release, history: state.opened.value.history, before: Math.min(one, other), after: Math.max(one, other),
+		kind: 'open-diff', release: state.release, history: state.opened.value.history, before: Math.min(first, second), after: Math.max(first, second),
 	};

@@ -1,23 +1,23 @@
-import type {Verb} from '../../keys/table.ts';
+import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent} from '../../state/effect.ts';
-import {tabs, type Tab} from '../../state/intent.ts';
-import {follow} from '../../state/loading.ts';
-import {ask, next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {textRoom, type TextPane} from '../../state/pane-rows.ts';
-import {settle} from '../../state/scroll.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {readOn, search, withText} from '../../state/text-pane.ts';
-import {askWord, otherLock} from '../../state/word.ts';
-import {onAct, onActionAnswer} from './act.ts';
-import {choose, openTab, reading, readingAgain, shown} from './choose.ts';
-import {onDecision} from './decision/model.ts';
-import {onCompared, onDrift} from './drift/model.ts';
-import {onHistory} from './history/model.ts';
-import {chosenRevision, historyRows, isDriftTab, isPartTab, isWatching, revisionsOf, type PartTabName, type ReleaseState} from './state.ts';
+import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
+import {applyEffectReport} from '../../state/loading.ts';
+import {withIntents, nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
+import {getTextViewport, type TextPane} from '../../state/pane-rows.ts';
+import {clampListPosition} from '../../state/scroll.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {handlePaneCommand, searchPane, setPaneText} from '../../state/text-pane.ts';
+import {buildLockOverridePrompt, formatExpiredOverride} from '../../state/word.ts';
+import {handleActionCommand, handleActionAnswer} from './act.ts';
+import {goToRevision, openTab, requestTriage, requestReleaseRefresh, loadActiveTab} from './choose.ts';
+import {handleTriageCommand} from './decision/model.ts';
+import {handleDriftEffect, handleDriftCommand} from './drift/model.ts';
+import {handleHistoryCommand} from './history/model.ts';
+import {getSelectedRevision, getHistoryPageSize, isDriftTab, isRecordPartTab, isWatchingLock, getLoadedRevisions, type RecordPartTabName, type ReleaseState} from './state.ts';
 
-type Next = Outcome<ReleaseState>;
+type ReleaseUpdate = ScreenUpdate<ReleaseState>;
 
-const paneOf = (state: ReleaseState): TextPane | null => {
+const getActivePane = (state: ReleaseState): TextPane | null => {
 	if (state.tab === 'record') {
 		return state.record;
 	}
@@ -26,10 +26,10 @@ const paneOf = (state: ReleaseState): TextPane | null => {
 		return state.comparison[state.tab].pane;
 	}
 
-	return isPartTab(state.tab) ? state[state.tab].pane : null;
+	return isRecordPartTab(state.tab) ? state[state.tab].pane : null;
 };
 
-const withPane = (state: ReleaseState, pane: TextPane): ReleaseState => {
+const setActivePane = (state: ReleaseState, pane: TextPane): ReleaseState => {
 	const {tab} = state;
 	if (tab === 'record') {
 		return {...state, record: pane};
@@ -39,190 +39,190 @@ const withPane = (state: ReleaseState, pane: TextPane): ReleaseState => {
 		return {...state, comparison: {...state.comparison, [tab]: {...state.comparison[tab], pane}}};
 	}
 
-	return isPartTab(tab) ? {...state, [tab]: {...state[tab], pane}} : state;
+	return isRecordPartTab(tab) ? {...state, [tab]: {...state[tab], pane}} : state;
 };
 
-const searchText = (state: ReleaseState, query: string, surroundings: Surroundings): ReleaseState => {
-	const pane = paneOf(state);
-	return pane === null ? state : withPane(state, search(pane, query, textRoom(surroundings)));
+const searchActivePane = (state: ReleaseState, query: string, context: ScreenContext): ReleaseState => {
+	const pane = getActivePane(state);
+	return pane === null ? state : setActivePane(state, searchPane(pane, query, getTextViewport(context)));
 };
 
 /** Returns null if text tabs do not handle the command. */
-const onText = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
+const handleTextTabCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate | null => {
 	if (verb === 'next' || verb === 'previous') {
-		return choose(state, state.history.cursor + (verb === 'previous' ? 1 : -1), surroundings);
+		return goToRevision(state, state.history.cursor + (verb === 'previous' ? 1 : -1), context);
 	}
 
 	if (verb === 'all' && state.tab === 'values') {
-		return shown({...state, computed: !state.computed});
+		return loadActiveTab({...state, computed: !state.computed});
 	}
 
-	const pane = paneOf(state);
-	const moved = pane === null ? null : readOn(pane, verb, textRoom(surroundings));
-	return moved === null ? null : next(withPane(state, moved));
+	const pane = getActivePane(state);
+	const moved = pane === null ? null : handlePaneCommand(pane, verb, getTextViewport(context));
+	return moved === null ? null : nextState(setActivePane(state, moved));
 };
 
-const onPart = (state: ReleaseState, tab: PartTabName, event: Extract<EffectEvent, {use: 'read-part'}>, now: number): ReleaseState => {
+const handleRecordPartEffect = (state: ReleaseState, tab: RecordPartTabName, event: Extract<EffectEvent, {use: 'read-part'}>, now: number): ReleaseState => {
 	const before = state[tab];
-	const text = follow(before.text, event.report, now);
-	const pane = text.value === null || text.value === before.text.value ? before.pane : withText(before.pane, text.value.text, true);
+	const text = applyEffectReport(before.text, event.report, now);
+	const pane = text.value === null || text.value === before.text.value ? before.pane : setPaneText(before.pane, text.value.text, true);
 	return {...state, [tab]: {...before, text, pane}};
 };
 
-const askClientDead = (state: ReleaseState): Next => {
+const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
 	const revision = state.opened.value?.triage.lock?.revision ?? null;
-	return revision === null ? next(state) : ask(state, {kind: 'ask', question: askWord(state.release.name, revision)});
+	return revision === null ? nextState(state) : withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
 };
 
-const verbTabs: Readonly<Partial<Record<Verb, Tab>>> = {
+const tabsByCommand: Readonly<Partial<Record<KeyCommand, ReleaseTab>>> = {
 	'tab-decision': 'decision', 'tab-history': 'history', 'tab-drift': 'drift', 'tab-live': 'live', 'tab-values': 'values', 'tab-manifest': 'manifest', 'tab-hooks': 'hooks', 'tab-record': 'record',
 };
 
 /** Returns null if the active tab does not handle the command. */
-const onTab = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
+const handleTabCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate | null => {
 	switch (state.tab) {
 		case 'decision': {
-			return onDecision(state, verb, surroundings);
+			return handleTriageCommand(state, verb, context);
 		}
 
 		case 'history': {
-			return onHistory(state, verb, surroundings);
+			return handleHistoryCommand(state, verb, context);
 		}
 
 		case 'drift':
 		case 'live': {
-			return onDrift(state, state.tab, verb, surroundings);
+			return handleDriftCommand(state, state.tab, verb, context);
 		}
 
 		default: {
-			return onText(state, verb, surroundings);
+			return handleTextTabCommand(state, verb, context);
 		}
 	}
 };
 
-const onVerb = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next => {
-	const tab = verbTabs[verb];
+const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate => {
+	const tab = tabsByCommand[verb];
 	if (tab !== undefined) {
 		return openTab(state, tab);
 	}
 
 	if (verb === 'next-tab' || verb === 'previous-tab') {
-		const {length} = tabs;
-		return openTab(state, tabs[(tabs.indexOf(state.tab) + (verb === 'next-tab' ? 1 : -1) + length) % length]!);
+		const {length} = releaseTabs;
+		return openTab(state, releaseTabs[(releaseTabs.indexOf(state.tab) + (verb === 'next-tab' ? 1 : -1) + length) % length]!);
 	}
 
-	const own = onTab(state, verb, surroundings) ?? onAct(state, verb);
-	if (own !== null) {
-		return own;
+	const handled = handleTabCommand(state, verb, context) ?? handleActionCommand(state, verb);
+	if (handled !== null) {
+		return handled;
 	}
 
 	switch (verb) {
 		case 'client-dead': {
-			return askClientDead(state);
+			return promptForLockOverride(state);
 		}
 
 		case 'skip-watch': {
-			return isWatching(state) ? ask(state, {kind: 'stop', key: 'open'}) : next(state);
+			return isWatchingLock(state) ? withIntents(state, {kind: 'stop', key: 'open'}) : nextState(state);
 		}
 
 		case 'filter': {
-			const pane = paneOf(state);
-			return pane === null ? next(state) : ask(state, {kind: 'filter', text: pane.query, prompt: '/'});
+			const pane = getActivePane(state);
+			return pane === null ? nextState(state) : withIntents(state, {kind: 'filter', text: pane.query, prompt: '/'});
 		}
 
 		case 'reload': {
-			return next(state, readingAgain(state));
+			return nextState(state, requestReleaseRefresh(state));
 		}
 
 		case 'back': {
-			return ask(state, {kind: 'back'});
+			return withIntents(state, {kind: 'back'});
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
-const onTriage = (state: ReleaseState, event: Extract<EffectEvent, {use: 'triage-release'}>, surroundings: Surroundings): Next => {
-	const chosen = state.history.cursor === 0 ? state.requestedRevision : chosenRevision(state)?.revision ?? null;
-	const opened = follow(state.opened, event.report, surroundings.now);
+const handleTriageEffect = (state: ReleaseState, event: Extract<EffectEvent, {use: 'triage-release'}>, context: ScreenContext): ReleaseUpdate => {
+	const selectedRevision = state.history.cursor === 0 ? state.requestedRevision : getSelectedRevision(state)?.revision ?? null;
+	const opened = applyEffectReport(state.opened, event.report, context.now);
 	const lock = opened.value?.triage.lock ?? null;
-	if (state.word !== null && lock !== null && lock.revision !== state.word.revision) {
-		const unsaid = {...state, word: null};
-		return next(unsaid, [reading(unsaid)], [{kind: 'flash', tone: 'said', text: otherLock(state.word)}]);
+	if (state.clientDeadOverride !== null && lock !== null && lock.revision !== state.clientDeadOverride.revision) {
+		const withoutOverride = {...state, clientDeadOverride: null};
+		return nextState(withoutOverride, [requestTriage(withoutOverride)], [{kind: 'flash', tone: 'said', text: formatExpiredOverride(state.clientDeadOverride)}]);
 	}
 
-	const read = {...state, opened, finding: Math.min(state.finding, Math.max((opened.value?.triage.findings.length ?? 0) - 1, 0))};
+	const loaded = {...state, opened, finding: Math.min(state.finding, Math.max((opened.value?.triage.findings.length ?? 0) - 1, 0))};
 	if (opened.value === state.opened.value) {
-		return next(read);
+		return nextState(loaded);
 	}
 
-	const at = chosen === null ? 0 : opened.value?.history.revisions.findIndex(({revision}) => revision === chosen) ?? 0;
-	return choose({...read, requestedRevision: null}, Math.max(at, 0), surroundings);
+	const index = selectedRevision === null ? 0 : opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0;
+	return goToRevision({...loaded, requestedRevision: null}, Math.max(index, 0), context);
 };
 
-const onEffect = (state: ReleaseState, event: EffectEvent, surroundings: Surroundings): Next => {
+const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: ScreenContext): ReleaseUpdate => {
 	switch (event.use) {
 		case 'triage-release': {
-			return onTriage(state, event, surroundings);
+			return handleTriageEffect(state, event, context);
 		}
 
 		case 'read-drift': {
-			return next(onCompared(state, event, surroundings.now));
+			return nextState(handleDriftEffect(state, event, context.now));
 		}
 
 		case 'read-acts': {
-			return next({...state, acts: follow(state.acts, event.report, surroundings.now)});
+			return nextState({...state, acts: applyEffectReport(state.acts, event.report, context.now)});
 		}
 
 		case 'read-part': {
-			const tab = tabs.find(name => name === event.key);
-			return next(tab !== undefined && isPartTab(tab) ? onPart(state, tab, event, surroundings.now) : state);
+			const tab = releaseTabs.find(name => name === event.key);
+			return nextState(tab !== undefined && isRecordPartTab(tab) ? handleRecordPartEffect(state, tab, event, context.now) : state);
 		}
 
 		default: {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
-export const updateRelease = (state: ReleaseState, event: ScreenEvent, surroundings: Surroundings): Next => {
+export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: ScreenContext): ReleaseUpdate => {
 	switch (event.kind) {
 		case 'opened': {
-			return next(state, [reading(state)]);
+			return nextState(state, [requestTriage(state)]);
 		}
 
 		case 'changed': {
-			return next(state, readingAgain(state));
+			return nextState(state, requestReleaseRefresh(state));
 		}
 
 		case 'verb': {
-			return onVerb(state, event.verb, surroundings);
+			return handleReleaseCommand(state, event.verb, context);
 		}
 
 		case 'effect': {
-			return onEffect(state, event.event, surroundings);
+			return handleReleaseEffect(state, event.event, context);
 		}
 
 		case 'answer': {
-			const planned = onActionAnswer(state, event.question, event.texts[0] ?? '');
+			const planned = handleActionAnswer(state, event.question, event.texts[0] ?? '');
 			if (planned !== null) {
 				return planned;
 			}
 
 			const revision = state.opened.value?.triage.lock?.revision ?? null;
 			const [reason = ''] = event.texts;
-			const told = {...state, word: revision === null ? null : {revision, reason}, line: null};
-			return event.question === 'client-dead' ? next(told, [reading(told)]) : next(state);
+			const withOverride = {...state, clientDeadOverride: revision === null ? null : {revision, reason}, line: null};
+			return event.question === 'client-dead' ? nextState(withOverride, [requestTriage(withOverride)]) : nextState(state);
 		}
 
 		case 'filtered': {
-			return next(searchText(state, event.text, surroundings));
+			return nextState(searchActivePane(state, event.text, context));
 		}
 
 		case 'resized': {
-			return next({...state, history: settle(state.history, revisionsOf(state).length, historyRows(surroundings))});
+			return nextState({...state, history: clampListPosition(state.history, getLoadedRevisions(state).length, getHistoryPageSize(context))});
 		}
 	}
 };

@@ -1,15 +1,15 @@
 import type {ReactElement} from 'react';
-import {SaidView} from '../../components/said-view.tsx';
+import {NoticeView} from '../../components/said-view.tsx';
 import type {ViewProperties} from '../../components/shown-model.ts';
 import {TextView} from '../../components/text-view.tsx';
-import {DecisionView} from './decision/view.tsx';
+import {TriageView} from './decision/view.tsx';
 import {HistoryView} from './history/view.tsx';
 import type {ReleaseModel} from './model.ts';
 
 export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
 		case 'decision': {
-			return <DecisionView model={body} columns={columns} height={height}/>;
+			return <TriageView model={body} columns={columns} height={height}/>;
 		}
 
 		case 'history': {
@@ -21,7 +21,7 @@ export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<Rel
 		}
 
 		case 'said': {
-			return <SaidView model={body} columns={columns} height={height}/>;
+			return <NoticeView model={body} columns={columns} height={height}/>;
 		}
 	}
 };

@@ -1,58 +1,58 @@
-import {isOverdue, staleThreshold, type LockClock} from '../../../core/ledger/lock-clock.ts';
+import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../core/ledger/lock-clock.ts';
 import {isPending} from '../../../core/ledger/status.ts';
-import {millisecondsOf} from '../../../core/ledger/times.ts';
+import {parseTimestamp} from '../../../core/ledger/times.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
-import {urgencyOf, type Urgency} from '../../../core/ledger/urgency.ts';
-import {duration} from '../../../core/text/times.ts';
+import {getReleaseUrgency, type Urgency} from '../../../core/ledger/urgency.ts';
+import {formatDuration} from '../../../core/text/times.ts';
 import type {Glyph} from '../../state/model.ts';
 
 /** The category of a release in the summary line. `needs` means that it needs attention. */
-export type RowKind = 'needs' | 'running' | 'fine' | 'gone' | 'helm2';
+export type ReleaseCategory = 'needs' | 'running' | 'fine' | 'gone' | 'helm2';
 
-type RowVerdict = {readonly kind: RowKind; readonly glyph: Glyph; readonly status: string; readonly what: string};
+type ReleaseRowStatus = {readonly kind: ReleaseCategory; readonly glyph: Glyph; readonly status: string; readonly what: string};
 
 /** Default descriptions in Helm 3 and 4 that add nothing to the status. */
-const plain = new Set(['Install complete', 'Upgrade complete', 'Preparing upgrade', 'Initial install underway', 'Uninstallation complete', 'Deletion in progress (or silently failed)']);
+const defaultHelmDescriptions = new Set(['Install complete', 'Upgrade complete', 'Preparing upgrade', 'Initial install underway', 'Uninstallation complete', 'Deletion in progress (or silently failed)']);
 
 /** Removes text that only repeats the release name and status. */
-const shortDescription = (description: string | null): string => description === null || plain.has(description)
+const shortenDescription = (description: string | null): string => description === null || defaultHelmDescriptions.has(description)
 	? ''
 	: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
 
-const leftOf = ({created}: ReleaseRow, {now, staleAfter}: LockClock): string => {
-	const since = millisecondsOf(created);
-	return since === null || now === null ? '' : `, stale in ${duration(staleThreshold(staleAfter) - ((now - since) / 1000))}`;
+const formatTimeUntilStale = ({created}: ReleaseRow, {now, staleAfter}: LockClock): string => {
+	const since = parseTimestamp(created);
+	return since === null || now === null ? '' : `, stale in ${formatDuration(getStaleThresholdSeconds(staleAfter) - ((now - since) / 1000))}`;
 };
 
-const goodOf = ({lastGood}: ReleaseRow): string => lastGood === null ? '' : `last good rev ${lastGood}`;
+const formatLastGoodRevision = ({lastGood}: ReleaseRow): string => lastGood === null ? '' : `last good rev ${lastGood}`;
 
-const joined = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
+const joinNonEmpty = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
 
-const broken = (row: ReleaseRow, clock: LockClock): RowVerdict => {
+const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
-	const unreadable = row.newest.decoded?.fault ?? null;
-	if (unreadable !== null) {
+	const decodeError = row.newest.decoded?.fault ?? null;
+	if (decodeError !== null) {
 		return {
-			kind: 'needs', glyph: 'unreadable', status: row.newest.decoded?.ok === true ? status : 'unreadable', what: unreadable.message,
+			kind: 'needs', glyph: 'unreadable', status: row.newest.decoded?.ok === true ? status : 'unreadable', what: decodeError.message,
 		};
 	}
 
-	const said = shortDescription(row.description);
+	const description = shortenDescription(row.description);
 	if (isPending(status)) {
-		const sure = isOverdue(millisecondsOf(row.created), clock) === true;
+		const isStale = exceedsStaleThreshold(parseTimestamp(row.created), clock) === true;
 		return {
-			kind: 'needs', glyph: sure ? 'broken' : 'attention', status, what: joined(sure ? 'interrupted' : 'interrupted or still running', goodOf(row)),
+			kind: 'needs', glyph: isStale ? 'broken' : 'attention', status, what: joinNonEmpty(isStale ? 'interrupted' : 'interrupted or still running', formatLastGoodRevision(row)),
 		};
 	}
 
 	if (status === 'failed') {
 		return {
-			kind: 'needs', glyph: 'broken', status, what: said === '' ? goodOf(row) : said,
+			kind: 'needs', glyph: 'broken', status, what: description === '' ? formatLastGoodRevision(row) : description,
 		};
 	}
 
-	const [fault] = row.faults;
-	const what = fault?.message ?? (status === 'uninstalling' ? 'uninstall did not finish' : (said === '' ? `latest revision is ${status}` : said));
+	const [firstError] = row.faults;
+	const what = firstError?.message ?? (status === 'uninstalling' ? 'uninstall did not finish' : (description === '' ? `latest revision is ${status}` : description));
 	return {
 		kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what,
 	};
@@ -60,18 +60,18 @@ const broken = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 
 const isHelm2 = ({faults}: ReleaseRow): boolean => faults.some(({code}) => code === 'helm2');
 
-const kinds: Readonly<Record<Urgency, RowKind>> = {
+const categoriesByUrgency: Readonly<Record<Urgency, ReleaseCategory>> = {
 	broken: 'needs', running: 'running', fine: 'fine', gone: 'gone',
 };
 
 /** Categorizes a release without formatting any text, because this runs for thousands of rows. */
-export const kindOf = (row: ReleaseRow, clock: LockClock): RowKind => isHelm2(row) ? 'helm2' : kinds[urgencyOf(row, clock)];
+export const categorizeRelease = (row: ReleaseRow, clock: LockClock): ReleaseCategory => isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
 
 /**
  * Evaluates a release from its latest record, that record's age on the server clock, and decode errors. It does not
  * check live resources.
  */
-export const judgeRow = (row: ReleaseRow, clock: LockClock): RowVerdict => {
+export const evaluateReleaseRow = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
 		return {
@@ -79,14 +79,14 @@ export const judgeRow = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 		};
 	}
 
-	switch (urgencyOf(row, clock)) {
+	switch (getReleaseUrgency(row, clock)) {
 		case 'broken': {
-			return broken(row, clock);
+			return evaluateBrokenRelease(row, clock);
 		}
 
 		case 'running': {
 			return {
-				kind: 'running', glyph: 'progress', status, what: status === 'uninstalling' ? 'may be in progress' : `may be in progress${leftOf(row, clock)}`,
+				kind: 'running', glyph: 'progress', status, what: status === 'uninstalling' ? 'may be in progress' : `may be in progress${formatTimeUntilStale(row, clock)}`,
 			};
 		}
 
@@ -98,7 +98,7 @@ export const judgeRow = (row: ReleaseRow, clock: LockClock): RowVerdict => {
 
 		case 'fine': {
 			return {
-				kind: 'fine', glyph: 'fine', status, what: shortDescription(row.description),
+				kind: 'fine', glyph: 'fine', status, what: shortenDescription(row.description),
 			};
 		}
 	}

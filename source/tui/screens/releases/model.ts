@@ -1,35 +1,35 @@
 import {listGroupActions} from '../../../actions/registry.ts';
 import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow, Revision} from '../../../core/ledger/types.ts';
-import {thousands} from '../../../core/text/numbers.ts';
-import {noun} from '../../../core/text/plural.ts';
-import {span} from '../../../core/text/times.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import {glyphTone, toned, type Glyph, type Tone, type Toned} from '../../state/model.ts';
+import {formatInteger} from '../../../core/text/numbers.ts';
+import {pluralize} from '../../../core/text/plural.ts';
+import {formatShortDuration} from '../../../core/text/times.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import {tonesByGlyph, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
-import {settle} from '../../state/scroll.ts';
-import {ageOf, lockClock, type ServerClock} from '../../state/server-clock.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {judgeRow, kindOf, type RowKind} from './judge-row.ts';
-import {initialReleases, listRows, noticesOf, previewFits, releaseKey, type ReleasesState} from './state.ts';
-import {clockOf, updateReleases} from './update.ts';
+import {clampListPosition} from '../../state/scroll.ts';
+import {getServerAgeSeconds, toLockClock, type ServerClock} from '../../state/server-clock.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {evaluateReleaseRow, categorizeRelease, type ReleaseCategory} from './judge-row.ts';
+import {initialReleases, getReleaseListHeight, getListWarnings, canShowPreview, getReleaseRowKey, type ReleasesState} from './state.ts';
+import {getListingClock, updateReleases} from './update.ts';
 
-const releasesBindings = (state: ReleasesState): readonly Binding[] => {
-	const none = state.rows.length === 0 ? 'no release is selected' : null;
-	const many = state.marked.size > 0;
-	const nothing = many ? null : 'there is no previous screen, filter or selection';
+const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
+	const noSelectionReason = state.rows.length === 0 ? 'no release is selected' : null;
+	const hasMarked = state.marked.size > 0;
+	const backDisabledReason = hasMarked ? null : 'there is no previous screen, filter or selection';
 	return [
-		...moving,
-		bind('open', {hint: many ? false : 'open', unavailable: none}),
+		...navigationBindings,
+		bind('open', {hint: hasMarked ? false : 'open', unavailable: noSelectionReason}),
 		bind('filter', {hint: 'filter', label: 'filter the releases'}),
-		bind('sort', {hint: many ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
-		bind('mark', {hint: 'mark', label: 'mark the release for a group action', unavailable: none}),
-		...many
+		bind('sort', {hint: hasMarked ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
+		bind('mark', {hint: 'mark', label: 'mark the release for a group action', unavailable: noSelectionReason}),
+		...hasMarked
 			? listGroupActions().map(action => bind(action, {hint: `${action.group.verb.base} ${state.marked.size}`, label: `${action.group.verb.base} the marked releases (opens a plan)`}))
-			: [bind('rollback', {hint: true, label: 'roll back the release (opens a plan)', unavailable: none})],
+			: [bind('rollback', {hint: true, label: 'roll back the release (opens a plan)', unavailable: noSelectionReason})],
 		bind('undo', {label: 'list and restore backups for this cluster'}),
 		bind('reload', {hint: state.releases.problem === null ? false : 'retry'}),
-		bind('back', {hint: state.filter === '' ? (many ? 'unmark all' : false) : 'clear filter', label: state.filter === '' && many ? 'unmark all releases' : 'clear the filter', unavailable: state.filter === '' ? nothing : null}),
+		bind('back', {hint: state.filter === '' ? (hasMarked ? 'unmark all' : false) : 'clear filter', label: state.filter === '' && hasMarked ? 'unmark all releases' : 'clear the filter', unavailable: state.filter === '' ? backDisabledReason : null}),
 	];
 };
 
@@ -46,13 +46,13 @@ type PreviewModel = {
 	readonly avoid: string | null;
 };
 
-const said = (title: string, tone: Tone): PreviewModel => ({
+const createPreviewNotice = (title: string, tone: Tone): PreviewModel => ({
 	glyph: null, tone, title, confidence: null, meaning: null, about: null, recommended: null, avoid: null,
 });
 
-const glyphs = {critical: 'broken', warning: 'attention', info: 'fine'} as const;
+const previewSeverityGlyphs = {critical: 'broken', warning: 'attention', info: 'fine'} as const;
 
-const aboutOf = (newest: Revision | undefined): string | null => {
+const formatChartSummary = (newest: Revision | undefined): string | null => {
 	if (newest === undefined) {
 		return null;
 	}
@@ -71,19 +71,19 @@ const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 	const triage = opened?.value?.triage ?? null;
 	if (triage === null) {
 		const problem = opened?.problem ?? null;
-		return problem === null ? said('Loading …', 'quiet') : said(problem.message, 'attention');
+		return problem === null ? createPreviewNotice('Loading …', 'quiet') : createPreviewNotice(problem.message, 'attention');
 	}
 
-	const about = aboutOf(opened?.value?.history.revisions[0]);
+	const about = formatChartSummary(opened?.value?.history.revisions[0]);
 	const [finding] = triage.findings;
 	if (finding === undefined) {
-		return {...said('Nothing to do.', 'fine'), glyph: 'fine', about};
+		return {...createPreviewNotice('Nothing to do.', 'fine'), glyph: 'fine', about};
 	}
 
-	const glyph = glyphs[finding.severity];
+	const glyph = previewSeverityGlyphs[finding.severity];
 	return {
 		glyph,
-		tone: glyphTone[glyph],
+		tone: tonesByGlyph[glyph],
 		title: finding.title,
 		confidence: finding.confidence === 'cannot-tell' ? 'uncertain' : finding.confidence,
 		meaning: finding.meaning,
@@ -93,7 +93,7 @@ const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 	};
 };
 
-type RowModel = {
+type ReleaseRowModel = {
 	readonly glyph: Glyph;
 	readonly tone: Tone;
 	readonly status: string;
@@ -114,11 +114,11 @@ type RowModel = {
 
 export type ReleasesModel = {
 	readonly kind: 'releases';
-	readonly summary: readonly Toned[];
+	readonly summary: readonly TonedText[];
 	/** The marked count, filter, sort order and scroll position, where they apply. */
 	readonly aside: string | null;
 	readonly notices: readonly string[];
-	readonly rows: readonly RowModel[];
+	readonly rows: readonly ReleaseRowModel[];
 	/** The length of the longest `NAMESPACE/NAME`, used to size its column. */
 	readonly widest: number;
 	/** The notice to display when there are no rows. */
@@ -126,18 +126,18 @@ export type ReleasesModel = {
 	readonly preview: PreviewModel | null;
 };
 
-const rowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter}: Surroundings, {current, marked}: Pick<RowModel, 'current' | 'marked'>): RowModel => {
-	const verdict = judgeRow(row, lockClock(clock, now, staleAfter));
+const toReleaseRowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter}: ScreenContext, {current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>): ReleaseRowModel => {
+	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
 	const unchecked = row.newest.decoded === null;
-	const age = ageOf(row.updated ?? row.created, clock, now);
+	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
 	return {
 		glyph: verdict.glyph,
-		tone: glyphTone[verdict.glyph],
+		tone: tonesByGlyph[verdict.glyph],
 		status: verdict.status,
 		namespace: row.namespace,
 		name: row.name,
 		revision: row.revision === null ? '·' : String(row.revision),
-		age: clock.floor && age !== null ? `${span(age)}+` : span(age),
+		age: clock.floor && age !== null ? `${formatShortDuration(age)}+` : formatShortDuration(age),
 		chart: row.chart === null ? '·' : `${row.chart}${row.chartVersion === null ? '' : `-${row.chartVersion}`}`,
 		app: row.appVersion ?? '·',
 		writer: row.writer ?? '·',
@@ -148,53 +148,53 @@ const rowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter}: Surrou
 	};
 };
 
-const count = (number: number, text: string, tone: Tone): readonly Toned[] => number === 0 ? [] : [toned(`${thousands(number)} ${text}`, tone)];
+const formatSummaryCount = (number: number, text: string, tone: Tone): readonly TonedText[] => number === 0 ? [] : [withTone(`${formatInteger(number)} ${text}`, tone)];
 
-type Counts = {readonly ten: number; readonly kinds: Readonly<Partial<Record<RowKind, number>>>; readonly widest: number};
+type ReleaseListCounts = {readonly timeBucket: number; readonly kinds: Readonly<Partial<Record<ReleaseCategory, number>>>; readonly widest: number};
 
 /**
  * Avoids recounting thousands of rows on each key press. Entries expire within ten seconds because a pending release
  * can become stale.
  */
-const counted = new WeakMap<ReleasesState['order'], Counts>();
+const releaseCountsCache = new WeakMap<ReleasesState['order'], ReleaseListCounts>();
 
-const countsOf = ({rows, order}: ReleasesState, clock: LockClock): Counts => {
+const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseListCounts => {
 	const ten = Math.floor((clock.now ?? 0) / 10_000);
-	const before = counted.get(order);
-	if (before?.ten === ten) {
-		return before;
+	const cached = releaseCountsCache.get(order);
+	if (cached?.timeBucket === ten) {
+		return cached;
 	}
 
-	const kinds: Partial<Record<RowKind, number>> = {};
+	const kinds: Partial<Record<ReleaseCategory, number>> = {};
 	let widest = 0;
 	for (const row of rows) {
-		const kind = kindOf(row, clock);
+		const kind = categorizeRelease(row, clock);
 		kinds[kind] = (kinds[kind] ?? 0) + 1;
 		widest = Math.max(widest, (row.namespace ?? '').length + row.name.length + 1);
 	}
 
 	const counts = {
-		ten, kinds, widest,
+		timeBucket: ten, kinds, widest,
 	};
-	counted.set(order, counts);
+	releaseCountsCache.set(order, counts);
 	return counts;
 };
 
-const summaryOf = ({rows}: ReleasesState, {kinds}: Counts, {size}: Surroundings): readonly Toned[] => {
-	const need = kinds.needs ?? 0;
-	const bodies = size.columns < 100 ? '' : ' (per release records)';
+const selectListSummary = ({rows}: ReleasesState, {kinds}: ReleaseListCounts, {size}: ScreenContext): readonly TonedText[] => {
+	const attentionCount = kinds.needs ?? 0;
+	const sourceSuffix = size.columns < 100 ? '' : ' (per release records)';
 	return rows.length === 0
 		? []
 		: [
-			...need === 0 ? [toned('none need attention', 'fine')] : count(need, `${noun(need, 'needs', 'need')} attention`, 'bad'),
-			...count(kinds.running ?? 0, 'may be in progress', 'progress'),
-			...count(kinds.fine ?? 0, `deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : bodies}`, 'plain'),
-			...count(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
-			...count(kinds.gone ?? 0, 'uninstalled', 'quiet'),
+			...attentionCount === 0 ? [withTone('none need attention', 'fine')] : formatSummaryCount(attentionCount, `${pluralize(attentionCount, 'needs', 'need')} attention`, 'bad'),
+			...formatSummaryCount(kinds.running ?? 0, 'may be in progress', 'progress'),
+			...formatSummaryCount(kinds.fine ?? 0, `deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : sourceSuffix}`, 'plain'),
+			...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
+			...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
 		];
 };
 
-const emptyOf = (state: ReleasesState, {place, world}: Surroundings): ReleasesModel['empty'] => {
+const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenContext): ReleasesModel['empty'] => {
 	const {value, problem, busy} = state.releases;
 	if (state.rows.length > 0) {
 		return null;
@@ -212,35 +212,35 @@ const emptyOf = (state: ReleasesState, {place, world}: Surroundings): ReleasesMo
 		return {title: `No release matches ${state.filter}.`, hint: 'Press Escape to clear the filter.', tone: 'plain'};
 	}
 
-	const where = world === 'folder' ? 'here' : (place.allNamespaces ? 'in any namespace that you can access' : `in namespace ${place.namespace}`);
-	return {title: `No Helm releases found ${where}.`, hint: value.listing.others === 0 ? null : `Found ${thousands(value.listing.others)} other ${noun(value.listing.others, 'resource')}.`, tone: 'plain'};
+	const scopeLabel = backend === 'folder' ? 'here' : (location.allNamespaces ? 'in any namespace that you can access' : `in namespace ${location.namespace}`);
+	return {title: `No Helm releases found ${scopeLabel}.`, hint: value.listing.others === 0 ? null : `Found ${formatInteger(value.listing.others)} other ${pluralize(value.listing.others, 'resource')}.`, tone: 'plain'};
 };
 
 /** Builds models for the visible rows only. */
-const selectReleases = (state: ReleasesState, surroundings: Surroundings): ReleasesModel => {
+const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesModel => {
 	const {
 		height, size, now, staleAfter,
-	} = surroundings;
-	const clock = clockOf(state, now);
-	const rows = listRows(state, height);
-	const {cursor, top} = settle(state.position, state.rows.length, rows);
-	const counts = countsOf(state, lockClock(clock, now, staleAfter));
+	} = context;
+	const clock = getListingClock(state, now);
+	const rows = getReleaseListHeight(state, height);
+	const {cursor, top} = clampListPosition(state.position, state.rows.length, rows);
+	const counts = countReleases(state, toLockClock(clock, now, staleAfter));
 	const total = state.sorted.length;
 	const aside = [
-		...state.marked.size === 0 ? [] : [`${thousands(state.marked.size)} marked`],
-		...state.filter === '' ? [] : [`/ ${state.filter}: ${thousands(state.rows.length)} of ${thousands(total)}`],
+		...state.marked.size === 0 ? [] : [`${formatInteger(state.marked.size)} marked`],
+		...state.filter === '' ? [] : [`/ ${state.filter}: ${formatInteger(state.rows.length)} of ${formatInteger(total)}`],
 		...state.sort === 'worst first' ? [] : [state.sort],
-		...state.rows.length > rows ? [`${thousands(cursor + 1)} of ${thousands(state.rows.length)}`] : [],
+		...state.rows.length > rows ? [`${formatInteger(cursor + 1)} of ${formatInteger(state.rows.length)}`] : [],
 	].join(' '.repeat(3));
 	return {
 		kind: 'releases',
-		summary: summaryOf(state, counts, surroundings),
+		summary: selectListSummary(state, counts, context),
 		aside: aside === '' ? null : aside,
-		notices: noticesOf(state),
-		rows: state.rows.slice(top, top + rows).map((row, index) => rowModel(row, clock, surroundings, {current: top + index === cursor, marked: state.marked.has(releaseKey(row))})),
+		notices: getListWarnings(state),
+		rows: state.rows.slice(top, top + rows).map((row, index) => toReleaseRowModel(row, clock, context, {current: top + index === cursor, marked: state.marked.has(getReleaseRowKey(row))})),
 		widest: counts.widest,
-		empty: emptyOf(state, surroundings),
-		preview: previewFits(size) && state.rows.length > 0 ? selectPreview(state.preview) : null,
+		empty: selectEmptyNotice(state, context),
+		preview: canShowPreview(size) && state.rows.length > 0 ? selectPreview(state.preview) : null,
 	};
 };
 
@@ -248,7 +248,7 @@ export const releasesScreen: Screen<ReleasesState, ReleasesModel, unknown> = {
 	open: () => initialReleases,
 	update: updateReleases,
 	select: selectReleases,
-	bindings: releasesBindings,
+	bindings: getReleaseListBindings,
 	helpTitle: () => 'release list',
-	header: ({releases}, {world, place}) => ({crumbs: world === 'folder' ? [] : [place.allNamespaces ? 'all namespaces' : place.namespace], loading: releases}),
+	header: ({releases}, {backend, location}) => ({crumbs: backend === 'folder' ? [] : [location.allNamespaces ? 'all namespaces' : location.namespace], loading: releases}),
 };

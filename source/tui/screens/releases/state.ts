@@ -1,21 +1,21 @@
-import {filterText, filterWords} from '../../../core/ledger/group-releases.ts';
+import {getReleaseSearchText, splitFilterTerms} from '../../../core/ledger/group-releases.ts';
 import type {LockClock} from '../../../core/ledger/lock-clock.ts';
 import type {ReleaseRow} from '../../../core/ledger/types.ts';
-import {urgencyOf, worstFirst} from '../../../core/ledger/urgency.ts';
-import {stateKey} from '../../../core/object/stored-object.ts';
-import type {Opened, ReleaseName, Releases} from '../../state/effect.ts';
-import {notLoaded, type Loading} from '../../state/loading.ts';
-import {atTop, type ListPosition} from '../../state/scroll.ts';
-import type {Size} from '../../state/size.ts';
+import {getReleaseUrgency, sortByUrgency} from '../../../core/ledger/urgency.ts';
+import {getRecordCacheKey} from '../../../core/object/stored-object.ts';
+import type {LoadedRelease, ReleaseName, LoadedReleaseList} from '../../state/effect.ts';
+import {notLoaded, type LoadState} from '../../state/loading.ts';
+import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
+import type {TerminalSize} from '../../state/size.ts';
 
 /** The first sort order is the default. */
-export const sorts = ['worst first', 'newest first', 'by name'] as const;
+export const releaseSortOrders = ['worst first', 'newest first', 'by name'] as const;
 
-type Sort = typeof sorts[number];
+type ReleaseSortOrder = typeof releaseSortOrders[number];
 
 export type ReleasesState = {
 	readonly kind: 'releases';
-	readonly releases: Loading<Releases>;
+	readonly releases: LoadState<LoadedReleaseList>;
 	/** Rows whose records are loading, and the keys of those that failed to load. Neither is requested again. */
 	readonly asked: ReadonlyMap<string, ReleaseRow>;
 	readonly refused: ReadonlySet<string>;
@@ -25,81 +25,81 @@ export type ReleasesState = {
 	 * The cache key for the summary counts. The object is replaced when rows are added, removed, reordered or change
 	 * status.
 	 */
-	readonly order: {readonly sort: Sort; readonly filter: string};
+	readonly order: {readonly sort: ReleaseSortOrder; readonly filter: string};
 	/** The rows that match the filter. */
 	readonly rows: readonly ReleaseRow[];
 	readonly filter: string;
-	readonly sort: Sort;
+	readonly sort: ReleaseSortOrder;
 	readonly position: ListPosition;
 	/** The releases marked for a group action, in the order they were marked. */
 	readonly marked: ReadonlyMap<string, ReleaseName>;
 	/** The diagnosis of the selected release, loaded only if the preview pane fits. */
-	readonly preview: {readonly key: string; readonly opened: Loading<Opened>} | null;
+	readonly preview: {readonly key: string; readonly opened: LoadState<LoadedRelease>} | null;
 	/** Whether the first listing has completed, so that a single release is opened automatically only once. */
 	readonly landed: boolean;
 };
 
 export const initialReleases: ReleasesState = {
-	kind: 'releases', releases: notLoaded, asked: new Map(), refused: new Set(), sorted: [], order: {sort: 'worst first', filter: ''}, rows: [], filter: '', sort: 'worst first', position: atTop, marked: new Map(), preview: null, landed: false,
+	kind: 'releases', releases: notLoaded, asked: new Map(), refused: new Set(), sorted: [], order: {sort: 'worst first', filter: ''}, rows: [], filter: '', sort: 'worst first', position: initialListPosition, marked: new Map(), preview: null, landed: false,
 };
 
 /** Identifies a release across refreshes and re-sorting. */
-export const releaseKey = ({namespace, name, driver}: ReleaseRow): string => `${driver}/${namespace ?? ''}/${name}`;
+export const getReleaseRowKey = ({namespace, name, driver}: ReleaseRow): string => `${driver}/${namespace ?? ''}/${name}`;
 
 /** Returns a key that changes whenever the latest release record changes. */
-export const rowKey = (row: ReleaseRow): string => stateKey(row.newest.object);
+export const getLatestRecordKey = (row: ReleaseRow): string => getRecordCacheKey(row.newest.object);
 
-const previewFrom = 140;
+const minColumnsForPreview = 140;
 
-export const previewFits = ({columns}: Size): boolean => columns >= previewFrom;
+export const canShowPreview = ({columns}: TerminalSize): boolean => columns >= minColumnsForPreview;
 
 /** Returns at most two lines of warnings about data that could not be read. */
-export const noticesOf = ({releases}: ReleasesState): readonly string[] => {
+export const getListWarnings = ({releases}: ReleasesState): readonly string[] => {
 	const listing = releases.value?.listing ?? null;
-	const narrowed = listing?.narrowedTo ?? null;
-	const problems = [
+	const fallbackNamespace = listing?.narrowedTo ?? null;
+	const warnings = [
 		...releases.problem !== null && releases.value !== null ? [`Refresh failed: ${releases.problem.message}`] : [],
-		...listing === null ? [] : listing.unread.map(({message}) => message),
-		...narrowed === null ? [] : [`Showing only namespace ${narrowed}: no permission to list all namespaces.`],
+		...listing === null ? [] : listing.readErrors.map(({message}) => message),
+		...fallbackNamespace === null ? [] : [`Showing only namespace ${fallbackNamespace}: no permission to list all namespaces.`],
 	];
-	return problems.length > 2 ? [problems[0]!, `${problems.length - 1} more read errors.`] : problems;
+	return warnings.length > 2 ? [warnings[0]!, `${warnings.length - 1} more read errors.`] : warnings;
 };
 
 /** Counts the summary line, the warnings and the column headings. */
-const linesAbove = (state: ReleasesState): number => 2 + noticesOf(state).length;
+const getListHeaderHeight = (state: ReleasesState): number => 2 + getListWarnings(state).length;
 
-export const listRows = (state: ReleasesState, height: number): number => Math.max(height - linesAbove(state), 1);
+export const getReleaseListHeight = (state: ReleasesState, height: number): number => Math.max(height - getListHeaderHeight(state), 1);
 
 const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
-const byName = (a: ReleaseRow, b: ReleaseRow): number => compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
+const compareRowsByName = (a: ReleaseRow, b: ReleaseRow): number => compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
 
-const byAge = (a: ReleaseRow, b: ReleaseRow): number => {
+const compareRowsByAge = (a: ReleaseRow, b: ReleaseRow): number => {
 	const difference = compareText(b.updated ?? b.created ?? '', a.updated ?? a.created ?? '');
-	return difference === 0 ? byName(a, b) : difference;
+	return difference === 0 ? compareRowsByName(a, b) : difference;
 };
 
-export const inOrder = (rows: readonly ReleaseRow[], sort: Sort, clock: LockClock): readonly ReleaseRow[] => {
+export const sortReleaseRows = (rows: readonly ReleaseRow[], sort: ReleaseSortOrder, clock: LockClock): readonly ReleaseRow[] => {
 	switch (sort) {
 		case 'worst first': {
-			return worstFirst(rows, clock);
+			return sortByUrgency(rows, clock);
 		}
 
 		case 'newest first': {
-			return rows.toSorted(byAge);
+			return rows.toSorted(compareRowsByAge);
 		}
 
 		case 'by name': {
-			return rows.toSorted(byName);
+			return rows.toSorted(compareRowsByName);
 		}
 	}
 };
 
 /** Avoids re-sorting thousands of rows when a decoded record only confirms its labels. */
-export const movesBy = (before: ReleaseRow, after: ReleaseRow, sort: Sort, clock: LockClock): boolean => {
+export const affectsSortOrder = (before: ReleaseRow, after: ReleaseRow, sort: ReleaseSortOrder, clock: LockClock): boolean => {
 	switch (sort) {
 		case 'worst first': {
-			return before.status !== after.status || urgencyOf(before, clock) !== urgencyOf(after, clock);
+			return before.status !== after.status || getReleaseUrgency(before, clock) !== getReleaseUrgency(after, clock);
 		}
 
 		case 'newest first': {
@@ -113,28 +113,28 @@ export const movesBy = (before: ReleaseRow, after: ReleaseRow, sort: Sort, clock
 };
 
 /** Caches the searchable text of each row, because the filter runs on every key press. */
-const texts = new WeakMap<ReleaseRow, string>();
+const searchTextCache = new WeakMap<ReleaseRow, string>();
 
-const textOf = (row: ReleaseRow): string => {
-	const known = texts.get(row);
-	if (known !== undefined) {
-		return known;
+const getSearchText = (row: ReleaseRow): string => {
+	const cached = searchTextCache.get(row);
+	if (cached !== undefined) {
+		return cached;
 	}
 
-	const text = filterText(row);
-	texts.set(row, text);
+	const text = getReleaseSearchText(row);
+	searchTextCache.set(row, text);
 	return text;
 };
 
-export const filtered = (rows: readonly ReleaseRow[], filter: string): readonly ReleaseRow[] => {
-	const wanted = filter.trim();
-	if (wanted === '') {
+export const filterReleaseRows = (rows: readonly ReleaseRow[], filter: string): readonly ReleaseRow[] => {
+	const query = filter.trim();
+	if (query === '') {
 		return rows;
 	}
 
-	const words = filterWords(wanted);
+	const terms = splitFilterTerms(query);
 	return rows.filter(row => {
-		const text = textOf(row);
-		return words.every(word => text.includes(word));
+		const text = getSearchText(row);
+		return terms.every(term => text.includes(term));
 	});
 };

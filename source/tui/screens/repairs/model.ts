@@ -1,104 +1,104 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {parseSuggestedCommand} from '../../../actions/arguments.ts';
 import {quoteCommand} from '../../../core/command/command.ts';
-import type {RepairOffer} from '../../../core/plan/repair/types.ts';
-import {bind, moving, type Binding} from '../../keys/binding.ts';
-import type {Verb} from '../../keys/table.ts';
+import type {RepairSuggestion} from '../../../core/plan/repair/types.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {Intent} from '../../state/intent.ts';
-import {follow, notLoaded, type Loading} from '../../state/loading.ts';
+import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {next, type Outcome, type ScreenEvent} from '../../state/outcome.ts';
-import {releaseCrumbs, type Screen} from '../../state/screen.ts';
+import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import {moveCursor} from '../../state/scroll.ts';
-import {onListVerb} from '../../state/short-list.ts';
-import type {Surroundings} from '../../state/surroundings.ts';
-import {said, type SaidModel} from '../../state/text-model.ts';
-import type {Word} from '../../state/word.ts';
+import {handleListCommand} from '../../state/short-list.ts';
+import type {ScreenContext} from '../../state/surroundings.ts';
+import {createNotice, type NoticeModel} from '../../state/text-model.ts';
+import type {LockOverride} from '../../state/word.ts';
 
 type RepairsState = {
 	readonly kind: 'repairs';
 	readonly release: ReleaseName;
-	readonly word: Word | null;
-	readonly offers: Loading<readonly RepairOffer[]>;
+	readonly clientDeadOverride: LockOverride | null;
+	readonly offers: LoadState<readonly RepairSuggestion[]>;
 	readonly cursor: number;
 };
 
-const offerAtCursor = ({offers, cursor}: RepairsState): RepairOffer | null => offers.value?.[cursor] ?? null;
+const getSelectedRepair = ({offers, cursor}: RepairsState): RepairSuggestion | null => offers.value?.[cursor] ?? null;
 
 /** Returns null if the repair needs more input from the user. */
-const goalOfOffer = ({command}: RepairOffer, release: ReleaseName): ActionRequest | null => command === null ? null : parseSuggestedCommand(command, release);
+const repairToActionRequest = ({command}: RepairSuggestion, release: ReleaseName): ActionRequest | null => command === null ? null : parseSuggestedCommand(command, release);
 
-const lineOfOffer = ({command}: RepairOffer): string | null => command === null ? null : quoteCommand(command);
+const formatRepairCommand = ({command}: RepairSuggestion): string | null => command === null ? null : quoteCommand(command);
 
-const repairsBindings = (state: RepairsState): readonly Binding[] => {
-	const offer = offerAtCursor(state);
-	const why = offer === null
+const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
+	const repair = getSelectedRepair(state);
+	const disabledReason = repair === null
 		? 'no repair is selected'
-		: (goalOfOffer(offer, state.release) === null ? `this repair requires ${offer.needs ?? 'more input'}` : null);
-	const isCommand = offer !== null && offer.command !== null;
+		: (repairToActionRequest(repair, state.release) === null ? `this repair requires ${repair.needs ?? 'more input'}` : null);
+	const hasCommand = repair !== null && repair.command !== null;
 	return [
-		...moving,
-		bind('open', {hint: why === null ? 'preview' : false, label: 'preview the plan for this repair', unavailable: why}),
-		bind('copy', {hint: isCommand, unavailable: isCommand ? null : 'there is no command to copy'}),
+		...navigationBindings,
+		bind('open', {hint: disabledReason === null ? 'preview' : false, label: 'preview the plan for this repair', unavailable: disabledReason}),
+		bind('copy', {hint: hasCommand, unavailable: hasCommand ? null : 'there is no command to copy'}),
 		bind('reload'),
 		bind('back', {hint: true}),
 	];
 };
 
-type Next = Outcome<RepairsState>;
+type RepairsUpdate = ScreenUpdate<RepairsState>;
 
-const reading = ({release, word}: RepairsState): EffectRequest => ({
+const requestRepairs = ({release, clientDeadOverride: word}: RepairsState): EffectRequest => ({
 	use: 'list-repairs', key: 'repairs', mode: 'latest', input: {...release, clientDead: word?.reason ?? null},
 });
 
-const planOf = (state: RepairsState): Intent | null => {
-	const offer = offerAtCursor(state);
-	const goal = offer === null ? null : goalOfOffer(offer, state.release);
-	return goal === null
+const openRepairPlan = (state: RepairsState): Intent | null => {
+	const repair = getSelectedRepair(state);
+	const actionRequest = repair === null ? null : repairToActionRequest(repair, state.release);
+	return actionRequest === null
 		? null
 		: {
-			kind: 'open-plan', release: state.release, goal, word: state.word,
+			kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride,
 		};
 };
 
-const onVerb = (state: RepairsState, verb: Verb, {height}: Surroundings): Next => {
+const handleRepairsCommand = (state: RepairsState, verb: KeyCommand, {height}: ScreenContext): RepairsUpdate => {
 	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, state.offers.value?.length ?? 0, height);
-	const offer = offerAtCursor(state);
+	const repair = getSelectedRepair(state);
 	return moved === null
-		? onListVerb(state, verb, {opens: planOf(state), text: offer === null ? null : lineOfOffer(offer), reading: reading(state)})
-		: next({...state, cursor: moved.cursor});
+		? handleListCommand(state, verb, {opens: openRepairPlan(state), text: repair === null ? null : formatRepairCommand(repair), reading: requestRepairs(state)})
+		: nextState({...state, cursor: moved.cursor});
 };
 
-const updateRepairs = (state: RepairsState, event: ScreenEvent, surroundings: Surroundings): Next => {
+const updateRepairs = (state: RepairsState, event: ScreenEvent, context: ScreenContext): RepairsUpdate => {
 	switch (event.kind) {
 		case 'opened':
 		case 'changed': {
-			return next(state, [reading(state)]);
+			return nextState(state, [requestRepairs(state)]);
 		}
 
 		case 'effect': {
 			if (event.event.use !== 'list-repairs') {
-				return next(state);
+				return nextState(state);
 			}
 
-			const offers = follow(state.offers, event.event.report, surroundings.now);
-			return next({...state, offers, cursor: Math.min(state.cursor, Math.max((offers.value?.length ?? 0) - 1, 0))});
+			const offers = applyEffectReport(state.offers, event.event.report, context.now);
+			return nextState({...state, offers, cursor: Math.min(state.cursor, Math.max((offers.value?.length ?? 0) - 1, 0))});
 		}
 
 		case 'verb': {
-			return onVerb(state, event.verb, surroundings);
+			return handleRepairsCommand(state, event.verb, context);
 		}
 
 		case 'answer':
 		case 'filtered':
 		case 'resized': {
-			return next(state);
+			return nextState(state);
 		}
 	}
 };
 
-export type OfferModel = {
+export type RepairRowModel = {
 	readonly title: string;
 	readonly fix: string;
 	readonly risk: string;
@@ -109,43 +109,43 @@ export type OfferModel = {
 	readonly current: boolean;
 };
 
-export type OffersModel = {readonly kind: 'offers'; readonly title: string; readonly offers: readonly OfferModel[]};
+export type RepairListModel = {readonly kind: 'offers'; readonly title: string; readonly offers: readonly RepairRowModel[]};
 
-export type RepairsModel = {readonly kind: 'repairs'; readonly body: OffersModel | SaidModel};
+export type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
 
-const risks = {low: 'fine', medium: 'attention', high: 'bad'} as const;
+const repairRiskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
-const offerModel = (offer: RepairOffer, current: boolean): OfferModel => {
-	const {title, fix, risk, evidence, effect, needs} = offer;
+const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel => {
+	const {title, fix, risk, evidence, effect, needs} = repair;
 	return {
 		title,
 		fix,
 		risk,
-		tone: risks[risk],
+		tone: repairRiskTones[risk],
 		detail: [...evidence.map(text => `evidence: ${text}`), effect, ...needs === null ? [] : [`requires: ${needs}`]],
-		command: lineOfOffer(offer),
+		command: formatRepairCommand(repair),
 		current,
 	};
 };
 
 const selectRepairs = ({offers: {value, problem, progress}, release: {name}, cursor}: RepairsState): RepairsModel => {
 	if (value === null) {
-		return {kind: 'repairs', body: problem === null ? said(`${progress?.what ?? 'reading release records'} …`) : said(problem.message, 'bad', problem.hint)};
+		return {kind: 'repairs', body: problem === null ? createNotice(`${progress?.what ?? 'reading release records'} …`) : createNotice(problem.message, 'bad', problem.hint)};
 	}
 
 	const body = value.length === 0
-		? said(`No repairs are available for the release records of ${name}.`, 'plain', 'See the Triage tab for a diagnosis (press Escape, then 1).')
-		: {kind: 'offers', title: `Available repairs for ${name}`, offers: value.map((offer, index) => offerModel(offer, index === cursor))} as const;
+		? createNotice(`No repairs are available for the release records of ${name}.`, 'plain', 'See the Triage tab for a diagnosis (press Escape, then 1).')
+		: {kind: 'offers', title: `Available repairs for ${name}`, offers: value.map((repair, index) => toRepairRow(repair, index === cursor))} as const;
 	return {kind: 'repairs', body};
 };
 
-export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState, 'release' | 'word'>> = {
-	open: ({release, word}) => ({
-		kind: 'repairs', release, word, offers: notLoaded, cursor: 0,
+export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState, 'release' | 'clientDeadOverride'>> = {
+	open: ({release, clientDeadOverride: word}) => ({
+		kind: 'repairs', release, clientDeadOverride: word, offers: notLoaded, cursor: 0,
 	}),
 	update: updateRepairs,
 	select: selectRepairs,
-	bindings: repairsBindings,
+	bindings: getRepairsBindings,
 	helpTitle: () => 'repairs',
-	header: ({release, offers}) => ({crumbs: [...releaseCrumbs(release), 'repair'], loading: offers}),
+	header: ({release, offers}) => ({crumbs: [...getReleaseBreadcrumbs(release), 'repair'], loading: offers}),
 };

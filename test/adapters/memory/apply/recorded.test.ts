@@ -2,24 +2,24 @@
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {applied} from '../../../../source/adapters/memory/apply/apply.ts';
-import {patched} from '../../../../source/adapters/memory/apply/patch.ts';
-import {refusalOf} from '../../../../source/adapters/memory/apply/refusal.ts';
+import {applyServerSideInMemory} from '../../../../source/adapters/memory/apply/apply.ts';
+import {patchClientSideInMemory} from '../../../../source/adapters/memory/apply/patch.ts';
+import {validateSimulatedUpdate} from '../../../../source/adapters/memory/apply/refusal.ts';
 import {compareObjects} from '../../../../source/core/drift/compare.ts';
-import {desiredOf} from '../../../../source/core/drift/desired.ts';
+import {buildDesiredObject} from '../../../../source/core/drift/desired.ts';
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
-import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
-import {noSurroundings} from '../../../../source/core/drift/fold.ts';
-import {folds} from '../../../../source/core/drift/folds/folds.ts';
-import {createNextWrites} from '../../../../source/core/drift/next/next-writes.ts';
-import {isTyped} from '../../../../source/core/drift/next/typed.ts';
-import {printPath, type FieldPath} from '../../../../source/core/drift/path.ts';
-import {addressOf} from '../../../../source/core/manifest/address.ts';
-import {manifestObjects} from '../../../../source/core/manifest/objects.ts';
+import {lookupField} from '../../../../source/core/drift/fields/steps.ts';
+import {emptyDriftClusterContext} from '../../../../source/core/drift/fold.ts';
+import {builtInNormalizers} from '../../../../source/core/drift/folds/folds.ts';
+import {createApplyPredictor} from '../../../../source/core/drift/next/next-writes.ts';
+import {isInHelmScheme} from '../../../../source/core/drift/next/typed.ts';
+import {formatFieldPath, type FieldPath} from '../../../../source/core/drift/path.ts';
+import {formatResourceAddress} from '../../../../source/core/manifest/address.ts';
+import {resolveManifestObjects} from '../../../../source/core/manifest/objects.ts';
 import {splitManifest} from '../../../../source/core/manifest/split.ts';
-import {readObjects} from '../../../../source/core/object/read-objects.ts';
+import {parseObjectDump} from '../../../../source/core/object/read-objects.ts';
 import {decodeRecord} from '../../../../source/core/record/decode-record.ts';
-import {sameValue} from '../../../../source/core/record/same-value.ts';
+import {isJsonEqual} from '../../../../source/core/record/same-value.ts';
 import type {JsonValue, Release} from '../../../../source/core/record/types.ts';
 import {eachKind, healthyReleases} from '../../../core/drift/recorded.ts';
 
@@ -36,7 +36,7 @@ const appliedBy = (operation: string) => written.filter(({live}) => readManagedF
 
 describe('applying what was applied last', () => {
 	it.each(appliedBy('Apply').filter(({name}) => !conflicting.test(name)))('changes nothing, times included: $name', ({desired, live}) => {
-		const answer = applied({
+		const answer = applyServerSideInMemory({
 			live,
 			previous: desired,
 			desired,
@@ -48,7 +48,7 @@ describe('applying what was applied last', () => {
 	});
 
 	it.each(appliedBy('Apply').filter(({name}) => conflicting.test(name)))('conflicts with whoever took a field since: $name', ({desired, live}) => {
-		expect(applied({
+		expect(applyServerSideInMemory({
 			live,
 			previous: desired,
 			desired,
@@ -59,7 +59,7 @@ describe('applying what was applied last', () => {
 	});
 
 	it.each(appliedBy('Update').filter(({name}) => !conflicting.test(name)))('changes nothing by a client-side patch: $name', ({desired, live}) => {
-		expect(patched({
+		expect(patchClientSideInMemory({
 			live,
 			previous: desired,
 			desired,
@@ -72,7 +72,7 @@ const scenarios = path.join(import.meta.dirname, '../../../../fixtures/scenarios
 
 type Case = {readonly name: string; readonly live: JsonValue; readonly desired: JsonValue; readonly previous: JsonValue; readonly revision: number; readonly apiVersion: string; readonly kind: string};
 
-const releasesIn = (scenario: string): readonly Release[] => readObjects(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml').records
+const releasesIn = (scenario: string): readonly Release[] => parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml').records
 	.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
 	.filter(release => release !== null)
 	.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0));
@@ -84,8 +84,8 @@ const casesIn = (scenario: string): readonly Case[] => {
 	}
 
 	const releases = releasesIn(scenario);
-	const live = new Map(readObjects(readFileSync(path.join(scenarios, scenario, 'objects.yaml'), 'utf8'), 'objects.yaml').others.map(({apiVersion, kind, namespace, name, value}) => [
-		addressOf({
+	const live = new Map(parseObjectDump(readFileSync(path.join(scenarios, scenario, 'objects.yaml'), 'utf8'), 'objects.yaml').others.map(({apiVersion, kind, namespace, name, value}) => [
+		formatResourceAddress({
 			apiVersion: apiVersion!,
 			kind: kind!,
 			namespace,
@@ -93,9 +93,9 @@ const casesIn = (scenario: string): readonly Case[] => {
 		}),
 		value as JsonValue,
 	]));
-	const objectsOf = ({manifest, name, namespace}: Release) => manifestObjects(splitManifest(manifest), namespace!, null).map(object => ({
+	const objectsOf = ({manifest, name, namespace}: Release) => resolveManifestObjects(splitManifest(manifest), namespace!, null).map(object => ({
 		...object,
-		desired: desiredOf(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
+		desired: buildDesiredObject(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
 	}));
 	const previous = new Map(releases[0] === undefined ? [] : objectsOf(releases[0]).map(({address, desired}) => [address, desired]));
 	return releases.flatMap(release => objectsOf(release).filter(({address}) => live.has(address)).map(({address, apiVersion, kind, desired}) => ({
@@ -115,8 +115,8 @@ const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof co
 	desired,
 	live,
 	managers: readManagedFields(live),
-	folds,
-	surroundings: noSurroundings,
+	normalizers: builtInNormalizers,
+	clusterContext: emptyDriftClusterContext,
 });
 
 /** What a write in memory leaves; null where it is refused. */
@@ -127,19 +127,19 @@ const outcomeOf = ({live, desired, previous, apiVersion, kind}: Case, method: 's
 		desired,
 		time,
 	};
-	const answer = method === 'csa' ? {ok: true as const, value: patched(sides)} : applied({...sides, force, migrates: true});
+	const answer = method === 'csa' ? {ok: true as const, value: patchClientSideInMemory(sides)} : applyServerSideInMemory({...sides, force, migrates: true});
 	const target = {
 		apiVersion,
 		kind,
 		namespace: null,
 		name: 'it',
 	};
-	return answer.ok && refusalOf(target, live, desired, answer.value) === null ? answer.value : null;
+	return answer.ok && validateSimulatedUpdate(target, live, desired, answer.value) === null ? answer.value : null;
 };
 
 const isSameAt = (before: JsonValue, after: JsonValue, at: FieldPath): boolean => {
-	const [one, other] = [valueAt(before, at), valueAt(after, at)];
-	return one === null || other === null ? one === other : sameValue(one.value, other.value);
+	const [one, other] = [lookupField(before, at), lookupField(after, at)];
+	return one === null || other === null ? one === other : isJsonEqual(one.value, other.value);
 };
 
 describe('a rollback of every recorded release to every revision', () => {
@@ -147,7 +147,7 @@ describe('a rollback of every recorded release to every revision', () => {
 		const told = new Map<string, number>();
 		const disagreements = cases.flatMap(one => {
 			const {live, desired, previous, revision, apiVersion, kind, name} = one;
-			const {changes, ours} = comparisonOf(desired, live);
+			const {changes, releaseManager: ours} = comparisonOf(desired, live);
 			const write = {
 				method,
 				forced,
@@ -155,10 +155,10 @@ describe('a rollback of every recorded release to every revision', () => {
 				previous,
 				desired,
 			};
-			const judge = createNextWrites({
-				typed: isTyped(apiVersion, kind),
+			const judge = createApplyPredictor({
+				typed: isInHelmScheme(apiVersion, kind),
 				entries: readManagedFields(live),
-				ours,
+				releaseManager: ours,
 				live,
 				upgrade: write,
 				rollback: {...write, revision},
@@ -168,7 +168,7 @@ describe('a rollback of every recorded release to every revision', () => {
 				const {outcome} = judge(change).rollback;
 				const did = after === null ? 'fails' : (isSameAt(live, after, change.path) ? 'survives' : 'restored');
 				told.set(outcome, (told.get(outcome) ?? 0) + 1);
-				return outcome === did ? [] : [`${name} ${printPath(change.path)}: said ${outcome}, did ${did}`];
+				return outcome === did ? [] : [`${name} ${formatFieldPath(change.path)}: said ${outcome}, did ${did}`];
 			});
 		});
 		expect(disagreements).toEqual([]);
@@ -179,7 +179,7 @@ describe('a rollback of every recorded release to every revision', () => {
 	it('leaves no drift behind where it is not refused', () => {
 		const left = cases.flatMap(one => {
 			const after = outcomeOf(one, 'ssa', true);
-			return after === null ? [] : comparisonOf(one.desired, after).changes.map(change => `${one.name} ${printPath(change.path)}`);
+			return after === null ? [] : comparisonOf(one.desired, after).changes.map(change => `${one.name} ${formatFieldPath(change.path)}`);
 		});
 		expect(left).toEqual([]);
 	});

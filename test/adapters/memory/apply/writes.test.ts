@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {applied, type Apply} from '../../../../source/adapters/memory/apply/apply.ts';
-import {applyConflicts, conflictMessage} from '../../../../source/adapters/memory/apply/conflict-words.ts';
-import {patched, type Patch} from '../../../../source/adapters/memory/apply/patch.ts';
-import {refusalOf} from '../../../../source/adapters/memory/apply/refusal.ts';
+import {applyServerSideInMemory, type ServerSideApplyInput} from '../../../../source/adapters/memory/apply/apply.ts';
+import {toApplyConflicts, formatApplyConflictMessage} from '../../../../source/adapters/memory/apply/conflict-words.ts';
+import {patchClientSideInMemory, type ClientSidePatchInput} from '../../../../source/adapters/memory/apply/patch.ts';
+import {validateSimulatedUpdate} from '../../../../source/adapters/memory/apply/refusal.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 type Mapping = Readonly<Record<string, JsonValue>>;
@@ -28,7 +28,7 @@ const entry = (manager: string, operation: string, fieldsV1: JsonValue, more: Ma
 	...more,
 });
 
-const apply = (live: JsonValue, desired: JsonValue, more: Partial<Apply> = {}): ReturnType<typeof applied> => applied({
+const apply = (live: JsonValue, desired: JsonValue, more: Partial<ServerSideApplyInput> = {}): ReturnType<typeof applyServerSideInMemory> => applyServerSideInMemory({
 	live,
 	previous: null,
 	desired,
@@ -38,14 +38,14 @@ const apply = (live: JsonValue, desired: JsonValue, more: Partial<Apply> = {}): 
 	...more,
 });
 
-const valueOf = (answer: ReturnType<typeof applied>): Mapping => {
+const valueOf = (answer: ReturnType<typeof applyServerSideInMemory>): Mapping => {
 	expect(answer.ok).toBe(true);
 	return answer.ok ? answer.value as Mapping : {};
 };
 
 const entriesOf = (object: JsonValue): readonly Mapping[] => ((object as {readonly metadata: {readonly managedFields?: readonly Mapping[]}}).metadata.managedFields ?? []);
 
-const patch = (live: JsonValue, previous: JsonValue, desired: JsonValue, more: Partial<Patch> = {}): Mapping => patched({
+const patch = (live: JsonValue, previous: JsonValue, desired: JsonValue, more: Partial<ClientSidePatchInput> = {}): Mapping => patchClientSideInMemory({
 	live,
 	previous,
 	desired,
@@ -99,7 +99,7 @@ describe('a server-side apply', () => {
 		const wanted = deployment({replicas: 2, template: {spec: {containers: [{name: 'api', image: 'api:2'}]}}});
 		const refused = apply(live, wanted);
 		expect(refused.ok).toBe(false);
-		const conflicts = refused.ok ? [] : applyConflicts(refused.conflicts);
+		const conflicts = refused.ok ? [] : toApplyConflicts(refused.conflicts);
 		expect(conflicts).toEqual([
 			{
 				manager: 'kube-controller-manager',
@@ -114,8 +114,8 @@ describe('a server-side apply', () => {
 				path: '.spec.template.spec.containers[name="api"].image',
 			},
 		]);
-		expect(conflictMessage(conflicts)).toBe('Apply failed with 2 conflicts: conflicts with "kube-controller-manager" with subresource "scale" using apps/v1:\n- .spec.replicas\nconflicts with "kubectl-set" using apps/v1:\n- .spec.template.spec.containers[name="api"].image');
-		expect(conflictMessage(conflicts.slice(0, 1))).toBe('Apply failed with 1 conflict: conflict with "kube-controller-manager" with subresource "scale" using apps/v1: .spec.replicas');
+		expect(formatApplyConflictMessage(conflicts)).toBe('Apply failed with 2 conflicts: conflicts with "kube-controller-manager" with subresource "scale" using apps/v1:\n- .spec.replicas\nconflicts with "kubectl-set" using apps/v1:\n- .spec.template.spec.containers[name="api"].image');
+		expect(formatApplyConflictMessage(conflicts.slice(0, 1))).toBe('Apply failed with 1 conflict: conflict with "kube-controller-manager" with subresource "scale" using apps/v1: .spec.replicas');
 		const forced = valueOf(apply(live, wanted, {force: true}));
 		expect(forced).toMatchObject({spec: {replicas: 2}});
 		expect(entriesOf(forced).map(({manager}) => manager)).toEqual(['helm']);
@@ -180,7 +180,7 @@ describe('a client-side patch', () => {
 		const live = widget({size: 9, colour: 'blue', parts: ['a', 'b', 'mine'], added: true});
 		const before = widget({size: 1, colour: 'red', parts: ['a', 'b'], gone: 1});
 		expect(patch(live, before, before)).toBe(live);
-		expect(patch({...live, spec: {...live['spec'] as Mapping, gone: 1}}, before, widget({size: 1, colour: 'green', parts: ['a']}))['spec']).toEqual({size: 9, colour: 'green', parts: ['a'], added: true});
+		expect(patch({...live, spec: {...live['spec'] as Mapping, gone: 1}}, before, widget({size: 1, colour: 'green', parts: ['a']}))['spec']).toEqual({size: 9, color: 'green', parts: ['a'], added: true});
 		expect(patch(live, before, widget({...before['spec'] as Mapping, nested: {deep: 1}}))['spec']).toMatchObject({size: 9, nested: {deep: 1}});
 	});
 });
@@ -195,9 +195,9 @@ describe('a refusal', () => {
 	const selecting = (app: string): Mapping => deployment({selector: {matchLabels: {app}}});
 
 	it('is the API server\'s of a field that nobody may change', () => {
-		expect(refusalOf(name, selecting('one'), selecting('two'), selecting('two'))).toBe('Deployment.apps "api" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"two"}}: field is immutable');
-		expect(refusalOf(name, selecting('one'), selecting('one'), selecting('one'))).toBeNull();
-		expect(refusalOf(name, null, selecting('two'), selecting('two'))).toBeNull();
+		expect(validateSimulatedUpdate(name, selecting('one'), selecting('two'), selecting('two'))).toBe('Deployment.apps "api" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"two"}}: field is immutable');
+		expect(validateSimulatedUpdate(name, selecting('one'), selecting('one'), selecting('one'))).toBeNull();
+		expect(validateSimulatedUpdate(name, null, selecting('two'), selecting('two'))).toBeNull();
 	});
 
 	it('is of the data of an immutable ConfigMap', () => {
@@ -208,11 +208,11 @@ describe('a refusal', () => {
 			immutable: true,
 			data: {size},
 		});
-		expect(refusalOf({...name, apiVersion: 'v1', kind: 'ConfigMap'}, settings('1'), settings('2'), settings('2'))).toContain('ConfigMap "api" is invalid: data');
+		expect(validateSimulatedUpdate({...name, apiVersion: 'v1', kind: 'ConfigMap'}, settings('1'), settings('2'), settings('2'))).toContain('ConfigMap "api" is invalid: data');
 	});
 
 	it('is nobody\'s of a custom resource', () => {
 		const widget = (selector: string): Mapping => ({apiVersion: 'example.test/v1', kind: 'Deployment', metadata: {name: 'w'}, spec: {selector}});
-		expect(refusalOf({...name, apiVersion: 'example.test/v1'}, widget('a'), widget('b'), widget('b'))).toBeNull();
+		expect(validateSimulatedUpdate({...name, apiVersion: 'example.test/v1'}, widget('a'), widget('b'), widget('b'))).toBeNull();
 	});
 });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {parseAllDocuments} from 'yaml';
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
-import {printPath, type FieldPath} from '../../../../source/core/drift/path.ts';
+import {formatFieldPath, type FieldPath} from '../../../../source/core/drift/path.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 const entry = (fieldsV1: JsonValue, more: Readonly<Record<string, JsonValue>> = {}): JsonValue => ({
@@ -34,7 +34,7 @@ describe('readManagedFields', () => {
 			'f:metadata': {'f:finalizers': {'.': {}, 'v:"a/b"': {}}, 'f:labels': {'f:app.kubernetes.io/name': {}}},
 			'f:spec': {'f:ports': {'k:{"port":53,"protocol":"UDP"}': {'.': {}, 'f:name': {}}}, 'f:list': {'i:2': {}}},
 		});
-		expect(read.paths().map(held => printPath(held))).toEqual([
+		expect(read.paths().map(held => formatFieldPath(held))).toEqual([
 			'metadata.finalizers',
 			'metadata.finalizers[=a/b]',
 			'metadata.labels["app.kubernetes.io/name"]',

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {aggregatedRules} from '../../../../source/core/drift/folds/aggregated-rules.ts';
+import {aggregatedRulesNormalizer} from '../../../../source/core/drift/folds/aggregated-rules.ts';
 import {ask, type Question} from './ask.ts';
 
 const of = 'rbac.authorization.k8s.io/v1 ClusterRole';
@@ -10,7 +10,7 @@ it.each<[string, Question]>([
 	['rules that are written over', {of, at: ['rules'], both: rule, stored: [], live: [{verbs: ['get']}]}],
 	['a part of a rule', {of, at: ['rules', 0, 'verbs', 0], both: rule, stored: 'get', live: 'list'}],
 ])('folds %s', (_, question) => {
-	expect(ask(aggregatedRules, question)).toBe('a controller fills in the rules of a ClusterRole that aggregates others');
+	expect(ask(aggregatedRulesNormalizer, question)).toBe('a controller fills in the rules of a ClusterRole that aggregates others');
 });
 
 it.each<[string, Question]>([
@@ -22,5 +22,5 @@ it.each<[string, Question]>([
 	['of a Role', {of: 'rbac.authorization.k8s.io/v1 Role', at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
 	['of another ClusterRole', {of: 'example.com/v1 ClusterRole', at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
 ])('leaves %s', (_, question) => {
-	expect(ask(aggregatedRules, question)).toBeNull();
+	expect(ask(aggregatedRulesNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {allocated} from '../../../../source/core/drift/folds/allocated.ts';
+import {allocatedValueNormalizer} from '../../../../source/core/drift/folds/allocated.ts';
 import {ask, type Question} from './ask.ts';
 
 const label = 'batch.kubernetes.io/controller-uid';
@@ -25,7 +25,7 @@ it.each<[string, Question]>([
 	['the guard of a namespace', {of: 'v1 Namespace', at: ['spec'], live: {finalizers: ['kubernetes']}}],
 	['the node of a Pod', {of: 'v1 Pod', at: ['spec', 'nodeName'], live: 'node-1'}],
 ])('folds %s', (_, question) => {
-	expect(ask(allocated, question)).toBe('the cluster allots this to each object');
+	expect(ask(allocatedValueNormalizer, question)).toBe('the cluster allots this to each object');
 });
 
 it.each<[string, Question]>([
@@ -47,11 +47,11 @@ it.each<[string, Question]>([
 	['another guard of a namespace', {of: 'v1 Namespace', at: ['spec'], live: {finalizers: ['kubernetes', 'mine']}}],
 	['an address of a custom resource', {of: 'example.com/v1 Service', at: ['spec', 'clusterIP'], live: '10.0.0.7'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(allocated, question)).toBeNull();
+	expect(ask(allocatedValueNormalizer, question)).toBeNull();
 });
 
 it('blames nobody for what the server filled in beside the edit of a person', () => {
-	expect(ask(allocated, {of: 'v1 Service', at: ['spec', 'clusterIP'], live: '10.0.0.7', lives: {metadata: {managedFields: [
+	expect(ask(allocatedValueNormalizer, {of: 'v1 Service', at: ['spec', 'clusterIP'], live: '10.0.0.7', lives: {metadata: {managedFields: [
 		{manager: 'helm', operation: 'Apply', fieldsType: 'FieldsV1', fieldsV1: {'f:spec': {'f:selector': {}}}},
 		{manager: 'kubectl-edit', operation: 'Update', fieldsType: 'FieldsV1', fieldsV1: {'f:spec': {'f:type': {}}}, time: '2026-11-02T03:14:09Z'},
 	]}}})).toBe('the cluster allots this to each object');

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {apiDefault} from '../../../../source/core/drift/folds/api-default.ts';
-import {defaultNames} from '../../../../source/core/drift/folds/defaults/is-default.ts';
-import {hasField} from '../../../../source/core/drift/folds/shapes/place-of.ts';
+import {apiDefaultNormalizer} from '../../../../source/core/drift/folds/api-default.ts';
+import {defaultedFieldNames} from '../../../../source/core/drift/folds/defaults/is-default.ts';
+import {hasSchemaField} from '../../../../source/core/drift/folds/shapes/place-of.ts';
 import {ask, type Question} from './ask.ts';
 
 const container = ['spec', 'template', 'spec', 'containers', 0];
@@ -60,7 +60,7 @@ it.each<[string, Question]>([
 	['a type of a Secret', {of: 'v1 Secret', at: ['type'], stored: '', live: 'Opaque'}],
 	['the path of an older Ingress', {of: 'networking.k8s.io/v1beta1 Ingress', at: ['spec', 'rules', 0, 'http', 'paths', 0, 'pathType'], live: 'ImplementationSpecific'}],
 ])('folds %s', (_, question) => {
-	expect(ask(apiDefault, question)).toBe('the API server fills this in where nothing is stored');
+	expect(ask(apiDefaultNormalizer, question)).toBe('the API server fills this in where nothing is stored');
 });
 
 it.each<[string, Question]>([
@@ -103,13 +103,13 @@ it.each<[string, Question]>([
 	['a field without a default', {of: deployment, at: ['spec', 'template', 'spec', 'automountServiceAccountToken'], live: true}],
 	['one more container', {of: deployment, at: ['spec', 'template', 'spec', 'containers', 1], live: {name: 'b'}}],
 ])('leaves %s', (_, question) => {
-	expect(ask(apiDefault, question)).toBeNull();
+	expect(ask(apiDefaultNormalizer, question)).toBeNull();
 });
 
 describe('the table', () => {
-	it.each(defaultNames.map(name => [name]))('names the field %s, which there is', name => {
+	it.each(defaultedFieldNames.map(name => [name]))('names the field %s, which there is', name => {
 		const [type = '', field = ''] = name.split('.');
 		// Of the first version of the autoscaler, whose type the tables do not have
-		expect(hasField(type, field) || name === 'HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage').toBe(true);
+		expect(hasSchemaField(type, field) || name === 'HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage').toBe(true);
 	});
 });

@@ -1,5 +1,5 @@
 /** Asks one fold about one field, with objects made around it. */
-import type {Fold} from '../../../../source/core/drift/fold.ts';
+import type {Normalizer} from '../../../../source/core/drift/fold.ts';
 import type {FieldPath} from '../../../../source/core/drift/path.ts';
 import {isList, isMapping} from '../../../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
@@ -64,7 +64,7 @@ const entryOf = (heldBy: string, path: FieldPath): JsonValue => {
 const side = (base: Mapping, path: FieldPath, value: JsonValue | undefined): JsonValue => value === undefined ? base : set(base, path, value);
 
 /** The fold's reason; null where it has none. */
-export const ask = (fold: Fold, {of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler}: Question): string | null => {
+export const ask = (fold: Normalizer, {of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler}: Question): string | null => {
 	const [apiVersion = '', kind = ''] = of.split(' ');
 	const head = {apiVersion, kind, metadata: {name: 'one', namespace: 'shop'}};
 	const base = merged(head, both);

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {autoscaledReplicas} from '../../../../source/core/drift/folds/autoscaled-replicas.ts';
+import {autoscaledReplicasNormalizer} from '../../../../source/core/drift/folds/autoscaled-replicas.ts';
 import {ask, type Question} from './ask.ts';
 
 const of = 'apps/v1 Deployment';
@@ -15,7 +15,7 @@ it.each<[string, Question, string]>([
 	['none, by an autoscaler that scales to none', {of, at, stored: 1, live: 0, heldBy: 'keda/Update/scale'}, 'an autoscaler sets the number of replicas'],
 	['a custom resource', {of: 'argoproj.io/v1alpha1 Rollout', at, stored: 1, live: 5, autoscaler}, `${autoscaler} sets the number of replicas`],
 ])('folds %s', (_, question, reason) => {
-	expect(ask(autoscaledReplicas, question)).toBe(reason);
+	expect(ask(autoscaledReplicasNormalizer, question)).toBe(reason);
 });
 
 it.each<[string, Question]>([
@@ -29,5 +29,5 @@ it.each<[string, Question]>([
 	['a number that is gone', {of, at, stored: 1, autoscaler}],
 	['a number elsewhere', {of, at: ['spec', 'template', 'spec', 'replicas'], stored: 1, live: 5, autoscaler}],
 ])('leaves %s', (_, question) => {
-	expect(ask(autoscaledReplicas, question)).toBeNull();
+	expect(ask(autoscaledReplicasNormalizer, question)).toBeNull();
 });

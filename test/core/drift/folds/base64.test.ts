@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {base64} from '../../../../source/core/drift/folds/base64.ts';
+import {base64Normalizer} from '../../../../source/core/drift/folds/base64.ts';
 import {ask, type Question} from './ask.ts';
 
 it.each<[string, Question]>([
@@ -8,7 +8,7 @@ it.each<[string, Question]>([
 	['binaryData of a ConfigMap', {of: 'v1 ConfigMap', at: ['binaryData', 'a'], stored: 'AAEC\nAwQF', live: 'AAECAwQF'}],
 	['the certificate of an authority', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], stored: 'dGV4\ndA==', live: 'dGV4dA=='}],
 ])('folds %s', (_, question) => {
-	expect(ask(base64, question)).toBe('the same bytes, with other line breaks in the base64');
+	expect(ask(base64Normalizer, question)).toBe('the same bytes, with other line breaks in the base64');
 });
 
 it.each<[string, Question]>([
@@ -19,5 +19,5 @@ it.each<[string, Question]>([
 	['stringData', {of: 'v1 Secret', at: ['stringData', 'a'], stored: 'dGV4\ndA==', live: 'dGV4dA=='}],
 	['a key that is gone', {of: 'v1 Secret', at: ['data', 'a'], stored: ''}],
 ])('leaves %s', (_, question) => {
-	expect(ask(base64, question)).toBeNull();
+	expect(ask(base64Normalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {caBundle} from '../../../../source/core/drift/folds/ca-bundle.ts';
+import {caBundleNormalizer} from '../../../../source/core/drift/folds/ca-bundle.ts';
 import {ask, type Question} from './ask.ts';
 
 const of = 'admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration';
@@ -16,7 +16,7 @@ it.each<[string, Question]>([
 	['of a conversion', {of: 'apiextensions.k8s.io/v1 CustomResourceDefinition', at: ['spec', 'conversion', 'webhook', 'clientConfig', 'caBundle'], live: 'Q0E='}],
 	['of an API', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
 ])('folds %s', (_, question) => {
-	expect(ask(caBundle, question)).toBe('the certificate of the authority is filled in at run time');
+	expect(ask(caBundleNormalizer, question)).toBe('the certificate of the authority is filled in at run time');
 });
 
 it.each<[string, Question]>([
@@ -27,5 +27,5 @@ it.each<[string, Question]>([
 	['a field of that name elsewhere', {of, at: ['metadata', 'annotations', 'caBundle'], live: 'Q0E='}],
 	['a custom resource', {of: 'example.com/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
 ])('leaves %s', (_, question) => {
-	expect(ask(caBundle, question)).toBeNull();
+	expect(ask(caBundleNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {claimTemplates} from '../../../../source/core/drift/folds/claim-templates.ts';
+import {volumeClaimTemplatesNormalizer} from '../../../../source/core/drift/folds/claim-templates.ts';
 import {ask, type Question} from './ask.ts';
 
 const of = 'apps/v1 StatefulSet';
@@ -12,7 +12,7 @@ it.each<[string, Question]>([
 	['its status', {of, at: [...claim, 'status'], live: {phase: 'Pending'}}],
 	['a stored status', {of, at: [...claim, 'status'], stored: {}, live: {phase: 'Pending'}}],
 ])('folds %s', (_, question) => {
-	expect(ask(claimTemplates, question)).toMatch(/the API server/v);
+	expect(ask(volumeClaimTemplatesNormalizer, question)).toMatch(/the API server/v);
 });
 
 it.each<[string, Question]>([
@@ -24,5 +24,5 @@ it.each<[string, Question]>([
 	['another kind', {of: 'example.com/v1 StatefulSet', at: [...claim, 'kind'], live: 'PersistentVolumeClaim'}],
 	['one more claim', {of, at: claim, live: {apiVersion: 'v1', kind: 'PersistentVolumeClaim'}}],
 ])('leaves %s', (_, question) => {
-	expect(ask(claimTemplates, question)).toBeNull();
+	expect(ask(volumeClaimTemplatesNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {controllerNotes} from '../../../../source/core/drift/folds/controller-notes.ts';
+import {controllerAnnotationsNormalizer} from '../../../../source/core/drift/folds/controller-notes.ts';
 import {ask, type Question} from './ask.ts';
 
 const revision = 'deployment.kubernetes.io/revision';
@@ -10,7 +10,7 @@ it.each<[string, Question]>([
 	['the generation of a DaemonSet', {of: 'apps/v1 DaemonSet', at: ['metadata', 'annotations', 'deprecated.daemonset.template.generation'], live: '1'}],
 	['that a claim is bound', {of: 'v1 PersistentVolumeClaim', at: ['metadata', 'annotations', 'pv.kubernetes.io/bind-completed'], live: 'yes'}],
 ])('folds %s', (_, question) => {
-	expect(ask(controllerNotes, question)).toBe('a controller of Kubernetes keeps a note here');
+	expect(ask(controllerAnnotationsNormalizer, question)).toBe('a controller of Kubernetes keeps a note here');
 });
 
 it.each<[string, Question]>([
@@ -22,5 +22,5 @@ it.each<[string, Question]>([
 	['a label', {of: 'apps/v1 Deployment', at: ['metadata', 'labels', revision], live: '3'}],
 	['the template', {of: 'apps/v1 Deployment', at: ['spec', 'template', 'metadata', 'annotations', revision], live: '3'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(controllerNotes, question)).toBeNull();
+	expect(ask(controllerAnnotationsNormalizer, question)).toBeNull();
 });

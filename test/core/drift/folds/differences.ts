@@ -1,13 +1,13 @@
 /** The differences of two whole objects and what folds say of each, without the comparison's ideas of merge keys and owners: items of lists are met by position. */
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
-import {oursOf} from '../../../../source/core/drift/fields/ours.ts';
-import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
-import {noSurroundings, type Fold, type FoldContext, type Surroundings} from '../../../../source/core/drift/fold.ts';
+import {findReleaseManager} from '../../../../source/core/drift/fields/ours.ts';
+import {lookupField} from '../../../../source/core/drift/fields/steps.ts';
+import {emptyDriftClusterContext, type Normalizer, type NormalizerContext, type DriftClusterContext} from '../../../../source/core/drift/fold.ts';
 import type {FieldPath} from '../../../../source/core/drift/path.ts';
-import type {RawChange} from '../../../../source/core/drift/types.ts';
-import {groupOf} from '../../../../source/core/manifest/address.ts';
+import type {FieldDifference} from '../../../../source/core/drift/types.ts';
+import {getApiGroup} from '../../../../source/core/manifest/address.ts';
 import {isList, isMapping} from '../../../../source/core/record/json-kinds.ts';
-import {sameValue} from '../../../../source/core/record/same-value.ts';
+import {isJsonEqual} from '../../../../source/core/record/same-value.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 /** An object as stored and as it lives. */
@@ -20,7 +20,7 @@ const child = (value: JsonValue, key: string | number): JsonValue | undefined =>
 	: (isList(value) && typeof key === 'number' ? value[key] : undefined);
 
 /** Every difference, at the highest place where one side has nothing. */
-export const differencesOf = (stored: JsonValue | undefined, live: JsonValue | undefined, path: FieldPath = []): readonly RawChange[] => {
+export const differencesOf = (stored: JsonValue | undefined, live: JsonValue | undefined, path: FieldPath = []): readonly FieldDifference[] => {
 	if (stored === undefined || live === undefined) {
 		return stored === live ? [] : [{path, change: stored === undefined ? 'extra' : 'missing', stored: stored ?? null, live: live ?? null}];
 	}
@@ -33,7 +33,7 @@ export const differencesOf = (stored: JsonValue | undefined, live: JsonValue | u
 		return Array.from({length: Math.max(stored.length, live.length)}, (_, index) => differencesOf(child(stored, index), child(live, index), [...path, index])).flat();
 	}
 
-	return sameValue(stored, live) ? [] : [{path, change: 'changed', stored, live}];
+	return isJsonEqual(stored, live) ? [] : [{path, change: 'changed', stored, live}];
 };
 
 const text = (object: JsonValue, key: string): string => {
@@ -42,26 +42,26 @@ const text = (object: JsonValue, key: string): string => {
 };
 
 /** What a fold is told about a difference. */
-export const contextOf = ({desired, live}: Pair, path: FieldPath, surroundings: Surroundings = noSurroundings): FoldContext => {
+export const contextOf = ({desired, live}: Pair, path: FieldPath, surroundings: DriftClusterContext = emptyDriftClusterContext): NormalizerContext => {
 	const managers = readManagedFields(live);
 	const above = path.slice(0, -1);
 	return {
-		group: groupOf(text(desired, 'apiVersion')),
+		group: getApiGroup(text(desired, 'apiVersion')),
 		apiVersion: text(desired, 'apiVersion'),
 		kind: text(desired, 'kind'),
 		desired,
 		live,
-		storedParent: valueAt(desired, above)?.value ?? null,
-		liveParent: valueAt(live, above)?.value ?? null,
+		storedParent: lookupField(desired, above)?.value ?? null,
+		liveParent: lookupField(live, above)?.value ?? null,
 		shape: path.map(step => typeof step === 'string' ? step : '[]'),
 		managers,
-		ours: managers.length === 0 ? null : oursOf(managers, []),
-		surroundings,
+		releaseManager: managers.length === 0 ? null : findReleaseManager(managers, []),
+		clusterContext: surroundings,
 	};
 };
 
 /** The first reason that folds give for a difference, with the fold's code; null where none does. */
-export const explain = (folds: readonly Fold[], pair: Pair, change: RawChange, surroundings?: Surroundings): {readonly code: string; readonly reason: string} | null => {
+export const explain = (folds: readonly Normalizer[], pair: Pair, change: FieldDifference, surroundings?: DriftClusterContext): {readonly code: string; readonly reason: string} | null => {
 	const context = contextOf(pair, change.path, surroundings);
 	for (const {code, reason} of folds) {
 		const words = reason(change, context);

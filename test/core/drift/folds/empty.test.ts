@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {empty} from '../../../../source/core/drift/folds/empty.ts';
+import {emptyValueNormalizer} from '../../../../source/core/drift/folds/empty.ts';
 import {ask, type Question} from './ask.ts';
 
 const container = ['spec', 'template', 'spec', 'containers', 0];
@@ -20,12 +20,12 @@ it.each<[string, Question]>([
 	['capabilities of nothing', {of: 'v1 Pod', at: ['spec', 'containers', 0, 'securityContext', 'capabilities', 'add'], stored: []}],
 	['the metadata of a custom resource', {of: 'example.com/v1 Widget', at: ['metadata', 'annotations'], stored: {}}],
 ])('folds %s', (_, question) => {
-	expect(ask(empty, question)).toMatch(/^the API server does not tell .* from none here$/v);
+	expect(ask(emptyValueNormalizer, question)).toMatch(/^the API server does not tell .* from none here$/v);
 });
 
 it('folds null in a mapping of texts', () => {
-	expect(ask(empty, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''})).toBe('null is stored as an empty text here');
-	expect(ask(empty, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''})).toBe('null is stored as an empty text here');
+	expect(ask(emptyValueNormalizer, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''})).toBe('null is stored as an empty text here');
+	expect(ask(emptyValueNormalizer, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''})).toBe('null is stored as an empty text here');
 });
 
 it.each<[string, Question]>([
@@ -44,5 +44,5 @@ it.each<[string, Question]>([
 	['a custom resource', {of: 'example.com/v1 Widget', at: ['spec', 'list'], stored: []}],
 	['true', {of: 'v1 Pod', at: ['spec', 'hostNetwork'], stored: false, live: true}],
 ])('leaves %s', (_, question) => {
-	expect(ask(empty, question)).toBeNull();
+	expect(ask(emptyValueNormalizer, question)).toBeNull();
 });

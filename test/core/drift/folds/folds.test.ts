@@ -3,9 +3,9 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {compareObjects} from '../../../../source/core/drift/compare.ts';
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
-import {noSurroundings, type Fold} from '../../../../source/core/drift/fold.ts';
-import {folds} from '../../../../source/core/drift/folds/folds.ts';
-import {printPath} from '../../../../source/core/drift/path.ts';
+import {emptyDriftClusterContext, type Normalizer} from '../../../../source/core/drift/fold.ts';
+import {builtInNormalizers} from '../../../../source/core/drift/folds/folds.ts';
+import {formatFieldPath} from '../../../../source/core/drift/path.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 import {differencesOf, explain, type Pair} from './differences.ts';
 
@@ -22,18 +22,18 @@ const nameOf = ({desired}: Pair): string => {
 };
 
 describe('folds', () => {
-	it.each(folds.map(({code}) => [code]))('%s is a file with a test', code => {
+	it.each(builtInNormalizers.map(({code}) => [code]))('%s is a file with a test', code => {
 		expect(existsSync(path.join(root, 'source', 'core', 'drift', 'folds', `${code}.ts`))).toBe(true);
 		expect(existsSync(path.join(import.meta.dirname, `${code}.test.ts`))).toBe(true);
 	});
 
 	it('have codes of their own', () => {
-		expect(new Set(folds.map(({code}) => code)).size).toBe(folds.length);
+		expect(new Set(builtInNormalizers.map(({code}) => code)).size).toBe(builtInNormalizers.length);
 	});
 
 	it('say nothing of an object without anything', () => {
 		const pair = {desired: {}, live: {}};
-		for (const {reason} of folds) {
+		for (const {reason} of builtInNormalizers) {
 			for (const change of ['changed', 'missing', 'extra'] as const) {
 				expect(reason({path: ['a'], change, stored: 'a', live: 'b'}, {
 					group: '',
@@ -44,8 +44,8 @@ describe('folds', () => {
 					liveParent: null,
 					shape: ['a'],
 					managers: [],
-					ours: null,
-					surroundings: noSurroundings,
+					releaseManager: null,
+					clusterContext: emptyDriftClusterContext,
 				})).toBeNull();
 			}
 		}
@@ -57,8 +57,8 @@ describe.each(files)('what the API server made of %s', file => {
 
 	it('is all explained, field by field', () => {
 		const unexplained = pairs.flatMap(pair => differencesOf(pair.desired, pair.live)
-			.filter(change => explain(folds, pair, change) === null)
-			.map(({path: at}) => `${nameOf(pair)}: ${printPath(at)}`));
+			.filter(change => explain(builtInNormalizers, pair, change) === null)
+			.map(({path: at}) => `${nameOf(pair)}: ${formatFieldPath(at)}`));
 		expect(unexplained).toEqual([]);
 	});
 
@@ -67,10 +67,10 @@ describe.each(files)('what the API server made of %s', file => {
 			const {changes, extras} = compareObjects({
 				...pair,
 				managers: readManagedFields(pair.live),
-				folds,
-				surroundings: noSurroundings,
+				normalizers: builtInNormalizers,
+				clusterContext: emptyDriftClusterContext,
 			});
-			return [...changes, ...extras].map(({path: at}) => `${nameOf(pair)}: ${printPath(at)}`);
+			return [...changes, ...extras].map(({path: at}) => `${nameOf(pair)}: ${formatFieldPath(at)}`);
 		});
 		expect(drift).toEqual([]);
 	});
@@ -138,24 +138,24 @@ const owned: readonly RegExp[] = [
 ];
 
 /** Every stored leaf is changed in the live object, one at a time; those are told that a fold would hide. */
-const hiddenBy = (known: readonly Fold[], pairs: readonly Pair[]): readonly string[] => pairs.flatMap(pair => leavesOf(pair.desired)
+const hiddenBy = (known: readonly Normalizer[], pairs: readonly Pair[]): readonly string[] => pairs.flatMap(pair => leavesOf(pair.desired)
 	.filter(([at]) => !isNamed(at) && typeof get(pair.live, at.slice(0, -1)) === 'object')
 	.flatMap(([at, stored]) => {
 		const value = another(get(pair.live, at) ?? stored);
 		const live = value === null || get(pair.live, at.slice(0, -1)) === null ? null : set(pair.live, at, value);
-		const change = live === null ? undefined : differencesOf(pair.desired, live).find(({path: where}) => printPath(where) === printPath(at));
-		return change === undefined || explain(known, {...pair, live: live!}, change) === null ? [] : [`${nameOf(pair)}: ${printPath(at)}`];
+		const change = live === null ? undefined : differencesOf(pair.desired, live).find(({path: where}) => formatFieldPath(where) === formatFieldPath(at));
+		return change === undefined || explain(known, {...pair, live: live!}, change) === null ? [] : [`${nameOf(pair)}: ${formatFieldPath(at)}`];
 	}));
 
 describe.each(files)('a change in the live objects of %s', file => {
 	const pairs = pairsOf(file);
 
 	it('is folded nowhere', () => {
-		expect(hiddenBy(folds, pairs).filter(line => !owned.some(pattern => pattern.test(line)))).toEqual([]);
+		expect(hiddenBy(builtInNormalizers, pairs).filter(line => !owned.some(pattern => pattern.test(line)))).toEqual([]);
 	});
 
 	it('is found where everything is folded', () => {
-		const everything: Fold = {code: 'everything', kind: 'meaning', reason: () => 'whatever it is'};
+		const everything: Normalizer = {code: 'everything', kind: 'meaning', reason: () => 'whatever it is'};
 		expect(hiddenBy([everything], pairs).length).toBeGreaterThan(file.startsWith('least') ? 350 : 150);
 	});
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {intOrString} from '../../../../source/core/drift/folds/int-or-string.ts';
+import {intOrStringNormalizer} from '../../../../source/core/drift/folds/int-or-string.ts';
 import {ask, type Question} from './ask.ts';
 
 it.each<[string, Question]>([
@@ -9,7 +9,7 @@ it.each<[string, Question]>([
 	['minAvailable', {of: 'policy/v1 PodDisruptionBudget', at: ['spec', 'minAvailable'], stored: '0', live: 0}],
 	['the port of a network policy', {of: 'networking.k8s.io/v1 NetworkPolicy', at: ['spec', 'ingress', 0, 'ports', 0, 'port'], stored: 53, live: '53'}],
 ])('folds %s', (_, question) => {
-	expect(ask(intOrString, question)).toMatch(/with and without quotes/v);
+	expect(ask(intOrStringNormalizer, question)).toMatch(/with and without quotes/v);
 });
 
 it.each<[string, Question]>([
@@ -22,5 +22,5 @@ it.each<[string, Question]>([
 	['a custom resource', {of: 'example.com/v1 Service', at: ['spec', 'ports', 0, 'targetPort'], stored: '80', live: 80}],
 	['one that is missing', {of: 'v1 Service', at: ['spec', 'ports', 0, 'targetPort'], stored: '80'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(intOrString, question)).toBeNull();
+	expect(ask(intOrStringNormalizer, question)).toBeNull();
 });

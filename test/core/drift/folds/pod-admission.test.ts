@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {podAdmission} from '../../../../source/core/drift/folds/pod-admission.ts';
+import {podAdmissionNormalizer} from '../../../../source/core/drift/folds/pod-admission.ts';
 import {ask, type Question} from './ask.ts';
 
 const of = 'v1 Pod';
@@ -17,7 +17,7 @@ it.each<[string, Question]>([
 	['the resources of a LimitRange', {of, at: ['spec', 'containers', 0, 'resources', 'limits'], lives: {metadata: {annotations: {'kubernetes.io/limit-ranger': 'LimitRanger plugin set: cpu limit for container a'}}}, live: {cpu: '2'}}],
 	['its mount', {of, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount}],
 ])('folds %s', (_, question) => {
-	expect(ask(podAdmission, question)).toBe('the cluster puts this into each Pod that it admits');
+	expect(ask(podAdmissionNormalizer, question)).toBe('the cluster puts this into each Pod that it admits');
 });
 
 it.each<[string, Question]>([
@@ -35,5 +35,5 @@ it.each<[string, Question]>([
 	['stored resources', {of, at: ['spec', 'containers', 0, 'resources', 'limits', 'cpu'], lives: {metadata: {annotations: {'kubernetes.io/limit-ranger': 'x'}}}, stored: '1', live: '2'}],
 	['no toleration', {of, at: ['spec', 'tolerations'], live: []}],
 ])('leaves %s', (_, question) => {
-	expect(ask(podAdmission, question)).toBeNull();
+	expect(ask(podAdmissionNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {protocol} from '../../../../source/core/drift/folds/protocol.ts';
+import {protocolNormalizer} from '../../../../source/core/drift/folds/protocol.ts';
 import {ask, type Question} from './ask.ts';
 
 it.each<[string, Question]>([
@@ -10,7 +10,7 @@ it.each<[string, Question]>([
 	['a slice of endpoints', {of: 'discovery.k8s.io/v1 EndpointSlice', at: ['ports', 0, 'protocol'], live: 'TCP'}],
 	['an empty one', {of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], stored: '', live: 'TCP'}],
 ])('folds TCP of %s', (_, question) => {
-	expect(ask(protocol, question)).toBe('a port is one of TCP where no protocol is stored');
+	expect(ask(protocolNormalizer, question)).toBe('a port is one of TCP where no protocol is stored');
 });
 
 it.each<[string, Question]>([
@@ -20,5 +20,5 @@ it.each<[string, Question]>([
 	['a custom resource', {of: 'example.com/v1 Service', at: ['spec', 'ports', 0, 'protocol'], live: 'TCP'}],
 	['a label', {of: 'v1 Service', at: ['metadata', 'labels', 'protocol'], live: 'TCP'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(protocol, question)).toBeNull();
+	expect(ask(protocolNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {quantity} from '../../../../source/core/drift/folds/quantity.ts';
+import {quantityNormalizer} from '../../../../source/core/drift/folds/quantity.ts';
 import {ask, type Question} from './ask.ts';
 
 const limit = ['spec', 'template', 'spec', 'containers', 0, 'resources', 'limits', 'cpu'];
@@ -15,7 +15,7 @@ it.each<[string, Question]>([
 	['the target of an autoscaler', {of: 'autoscaling/v2 HorizontalPodAutoscaler', at: ['spec', 'metrics', 0, 'pods', 'target', 'averageValue'], stored: '1000m', live: '1'}],
 	['resources in a custom resource', {of: 'example.com/v1 Database', at: ['spec', 'pod', 'resources', 'requests', 'memory'], stored: '1000M', live: '1G'}],
 ])('folds %s', (_, question) => {
-	expect(ask(quantity, question)).toMatch(/same quantity|rounds/v);
+	expect(ask(quantityNormalizer, question)).toMatch(/same quantity|rounds/v);
 });
 
 it.each<[string, Question]>([
@@ -31,10 +31,10 @@ it.each<[string, Question]>([
 	['a field that a custom resource has at such a place', {of: 'example.com/v1 Database', at: ['spec', 'resources', 'names', 'a'], stored: '1000m', live: '1'}],
 	['two texts that are no quantities', {of: 'apps/v1 Deployment', at: limit, stored: 'much', live: 'more'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(quantity, question)).toBeNull();
+	expect(ask(quantityNormalizer, question)).toBeNull();
 });
 
 it('says both writings', () => {
-	expect(ask(quantity, {of: 'apps/v1 Deployment', at: limit, stored: 0.1, live: '100m'})).toBe('0.1 and 100m are the same quantity');
-	expect(ask(quantity, {of: 'apps/v1 Deployment', at: limit, stored: '100.5m', live: '101m'})).toBe('the API server rounds 100.5m up to 101m, since it keeps thousandths');
+	expect(ask(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: 0.1, live: '100m'})).toBe('0.1 and 100m are the same quantity');
+	expect(ask(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: '100.5m', live: '101m'})).toBe('the API server rounds 100.5m up to 101m, since it keeps thousandths');
 });

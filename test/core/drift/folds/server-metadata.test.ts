@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {serverMetadata} from '../../../../source/core/drift/folds/server-metadata.ts';
+import {serverMetadataNormalizer} from '../../../../source/core/drift/folds/server-metadata.ts';
 import {ask, type Question} from './ask.ts';
 
 it.each<[string, Question]>([
@@ -9,7 +9,7 @@ it.each<[string, Question]>([
 	['a stored link', {of: 'v1 ConfigMap', at: ['metadata', 'selfLink'], stored: '/api/v1/x'}],
 	['a uid', {of: 'v1 ConfigMap', at: ['metadata', 'uid'], live: 'u'}],
 ])('folds %s', (_, question) => {
-	expect(ask(serverMetadata, question)).toMatch(/^the API server sets \w+ itself$/v);
+	expect(ask(serverMetadataNormalizer, question)).toMatch(/^the API server sets \w+ itself$/v);
 });
 
 it.each<[string, Question]>([
@@ -19,5 +19,5 @@ it.each<[string, Question]>([
 	['a field of that name elsewhere', {of: 'v1 ConfigMap', at: ['data', 'generation'], stored: '4', live: '1'}],
 	['a deletion that has begun', {of: 'v1 ConfigMap', at: ['metadata', 'deletionTimestamp'], live: '2026-11-02T03:14:09Z'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(serverMetadata, question)).toBeNull();
+	expect(ask(serverMetadataNormalizer, question)).toBeNull();
 });

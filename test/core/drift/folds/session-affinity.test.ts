@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {sessionAffinity} from '../../../../source/core/drift/folds/session-affinity.ts';
+import {sessionAffinityNormalizer} from '../../../../source/core/drift/folds/session-affinity.ts';
 import {ask, type Question} from './ask.ts';
 
 const at = ['spec', 'sessionAffinityConfig'];
@@ -9,7 +9,7 @@ it.each<[string, Question]>([
 	['details of no affinity', {of: 'v1 Service', at, stored, both: {spec: {sessionAffinity: 'None'}}}],
 	['details alone', {of: 'v1 Service', at, stored}],
 ])('folds %s', (_, question) => {
-	expect(ask(sessionAffinity, question)).toBe('a Service without session affinity keeps no details of one');
+	expect(ask(sessionAffinityNormalizer, question)).toBe('a Service without session affinity keeps no details of one');
 });
 
 it.each<[string, Question]>([
@@ -17,5 +17,5 @@ it.each<[string, Question]>([
 	['details that were changed', {of: 'v1 Service', at, stored, live: {clientIP: {timeoutSeconds: 90}}}],
 	['another kind', {of: 'example.com/v1 Service', at, stored}],
 ])('leaves %s', (_, question) => {
-	expect(ask(sessionAffinity, question)).toBeNull();
+	expect(ask(sessionAffinityNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {status} from '../../../../source/core/drift/folds/status.ts';
+import {statusNormalizer} from '../../../../source/core/drift/folds/status.ts';
 import {ask, type Question} from './ask.ts';
 
 it.each<[string, Question]>([
@@ -8,7 +8,7 @@ it.each<[string, Question]>([
 	['the status of a custom resource', {of: 'example.com/v1 Widget', at: ['status', 'phase'], stored: 'New', live: 'Ready', heldBy: 'operator/Update/status'}],
 	['one that is left out', {of: 'example.com/v1 Widget', at: ['status'], stored: {phase: 'New'}}],
 ])('folds %s', (_, question) => {
-	expect(ask(status, question)).toBe('controllers write the status, a manifest cannot');
+	expect(ask(statusNormalizer, question)).toBe('controllers write the status, a manifest cannot');
 });
 
 it.each<[string, Question]>([
@@ -16,5 +16,5 @@ it.each<[string, Question]>([
 	['a field of that name elsewhere', {of: 'v1 ConfigMap', at: ['data', 'status'], stored: 'a', live: 'b'}],
 	['an annotation', {of: 'v1 ConfigMap', at: ['metadata', 'annotations', 'status'], stored: 'a', live: 'b'}],
 ])('leaves %s', (_, question) => {
-	expect(ask(status, question)).toBeNull();
+	expect(ask(statusNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {stringData} from '../../../../source/core/drift/folds/string-data.ts';
+import {stringDataNormalizer} from '../../../../source/core/drift/folds/string-data.ts';
 import {ask, type Question} from './ask.ts';
 
 const of = 'v1 Secret';
@@ -13,7 +13,7 @@ it.each<[string, Question]>([
 	['what it wins over', {of, at: ['data', 'a'], ...arrived, stored: 'bG9zZXM=', live: 'dGV4dA=='}],
 	['an empty one', {of, at: ['stringData'], stored: {}}],
 ])('folds %s', (_, question) => {
-	expect(ask(stringData, question)).toBe('the API server keeps stringData as data, in base64');
+	expect(ask(stringDataNormalizer, question)).toBe('the API server keeps stringData as data, in base64');
 });
 
 it.each<[string, Question]>([
@@ -26,5 +26,5 @@ it.each<[string, Question]>([
 	['a Secret of another group', {of: 'example.com/v1 Secret', at: ['data', 'a'], ...arrived, live: 'dGV4dA=='}],
 	['a key of the prototype', {of, at: ['data', 'constructor'], ...arrived, live: 'dGV4dA=='}],
 ])('leaves %s', (_, question) => {
-	expect(ask(stringData, question)).toBeNull();
+	expect(ask(stringDataNormalizer, question)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {tokenSecrets} from '../../../../source/core/drift/folds/token-secrets.ts';
+import {tokenSecretsNormalizer} from '../../../../source/core/drift/folds/token-secrets.ts';
 import {ask, type Question} from './ask.ts';
 
 const token = {type: 'kubernetes.io/service-account-token'};
@@ -12,7 +12,7 @@ it.each<[string, Question]>([
 	['a part of a token', {of: 'v1 Secret', at: ['data', 'ca.crt'], both: token, live: 'YQ=='}],
 	['whose token it is', {of: 'v1 Secret', at: ['metadata', 'annotations', 'kubernetes.io/service-account.uid'], both: token, live: 'u'}],
 ])('folds %s', (_, question) => {
-	expect(ask(tokenSecrets, question)).toBe('a controller writes the tokens of service accounts');
+	expect(ask(tokenSecretsNormalizer, question)).toBe('a controller writes the tokens of service accounts');
 });
 
 it.each<[string, Question]>([
@@ -26,5 +26,5 @@ it.each<[string, Question]>([
 	['a stored token that was changed', {of: 'v1 Secret', at: ['data', 'token'], both: token, stored: 'YQ==', live: 'Yg=='}],
 	['nothing', {of: 'v1 ServiceAccount', at: ['secrets'], live: []}],
 ])('leaves %s', (_, question) => {
-	expect(ask(tokenSecrets, question)).toBeNull();
+	expect(ask(tokenSecretsNormalizer, question)).toBeNull();
 });

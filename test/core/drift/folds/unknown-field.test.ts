@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {unknownField} from '../../../../source/core/drift/folds/unknown-field.ts';
+import {unknownFieldNormalizer} from '../../../../source/core/drift/folds/unknown-field.ts';
 import {ask, type Question} from './ask.ts';
 
 it.each<[string, Question]>([
@@ -8,7 +8,7 @@ it.each<[string, Question]>([
 	['a key of the object', {of: 'v1 ConfigMap', at: ['spec'], stored: {}}],
 	['a key of the metadata of a custom resource', {of: 'example.com/v1 Widget', at: ['metadata', 'team'], stored: 'a'}],
 ])('folds %s', (_, question) => {
-	expect(ask(unknownField, question)).toMatch(/^a \w+ has no such field, so the API server leaves it out$/v);
+	expect(ask(unknownFieldNormalizer, question)).toMatch(/^a \w+ has no such field, so the API server leaves it out$/v);
 });
 
 it.each<[string, Question]>([
@@ -24,5 +24,5 @@ it.each<[string, Question]>([
 	['the first version of an autoscaler', {of: 'autoscaling/v1 HorizontalPodAutoscaler', at: ['spec', 'targetCPUUtilizationPercentage'], stored: 50}],
 	['a custom resource', {of: 'example.com/v1 Widget', at: ['spec', 'size'], stored: 1}],
 ])('leaves %s', (_, question) => {
-	expect(ask(unknownField, question)).toBeNull();
+	expect(ask(unknownFieldNormalizer, question)).toBeNull();
 });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
-import {readFieldPattern, standsAt, without} from '../../../../source/core/drift/ignore/field-pattern.ts';
-import {printPath} from '../../../../source/core/drift/path.ts';
+import {lookupField} from '../../../../source/core/drift/fields/steps.ts';
+import {parseFieldPattern, lookupPattern, omitPattern} from '../../../../source/core/drift/ignore/field-pattern.ts';
+import {formatFieldPath} from '../../../../source/core/drift/path.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 const stepsOf = (text: string) => {
-	const read = readFieldPattern(text);
+	const read = parseFieldPattern(text);
 	return read.ok ? read.value.steps : read.why;
 };
 
@@ -57,7 +57,7 @@ it.each(['$.spec.replicas', '$[0]'])('%s is a JSONPath, and none of ours', text 
 const object: JsonValue = {spec: {containers: [{name: 'a', image: 'x'}, {name: 'b', image: 'y'}], args: ['one', 'two']}, data: {0: 'zero'}};
 
 const stepsIn = (text: string) => {
-	const read = readFieldPattern(text);
+	const read = parseFieldPattern(text);
 	if (!read.ok) {
 		throw new Error(read.why);
 	}
@@ -73,11 +73,11 @@ describe('a place in an object', () => {
 		['spec.args[=two]', 'two'],
 		['/data/0', 'zero'],
 	])('%s is found', (text, value) => {
-		expect(standsAt(object, stepsIn(text))).toEqual({value});
+		expect(lookupPattern(object, stepsIn(text))).toEqual({value});
 	});
 
 	it.each(['/spec/containers/2', '/spec/containers/01', '/spec/containers/-', '/spec/args/0/x', '/toString', 'spec.containers[name=c]', 'spec[name=b]'])('%s is not there', text => {
-		expect(standsAt(object, stepsIn(text))).toBeNull();
+		expect(lookupPattern(object, stepsIn(text))).toBeNull();
 	});
 
 	it.each([
@@ -87,7 +87,7 @@ describe('a place in an object', () => {
 		['/nowhere/at/all', object],
 		['', null],
 	])('%s is taken away, with what it leaves empty', (text, left) => {
-		expect(without(object, stepsIn(text))).toEqual(left);
+		expect(omitPattern(object, stepsIn(text))).toEqual(left);
 	});
 });
 
@@ -109,23 +109,23 @@ describe('every way into an object', () => {
 	it('is found by its pointer, and by the path that drift prints', () => {
 		fc.assert(fc.property(placed, ({path, value}) => {
 			const pointer = path.map(step => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
-			expect(valueAt(value, path)).toEqual({value: 'here'});
-			expect(standsAt(value, stepsIn(pointer))).toEqual({value: 'here'});
-			expect(standsAt(value, stepsIn(printPath(path)))).toEqual({value: 'here'});
-			expect(JSON.stringify(without(value, stepsIn(pointer))) ?? '').not.toContain('"here"');
+			expect(lookupField(value, path)).toEqual({value: 'here'});
+			expect(lookupPattern(value, stepsIn(pointer))).toEqual({value: 'here'});
+			expect(lookupPattern(value, stepsIn(formatFieldPath(path)))).toEqual({value: 'here'});
+			expect(JSON.stringify(omitPattern(value, stepsIn(pointer))) ?? '').not.toContain('"here"');
 		}), {numRuns: 500});
 	});
 
 	it('that is no way at all is a fault, and never an end', () => {
 		fc.assert(fc.property(fc.string({unit: fc.constantFrom('a', '.', '[', ']', '"', '=', ',', '/', '~', '0', '1', '$', ' ', '\\', '-'), maxLength: 14}), text => {
-			const read = readFieldPattern(text);
+			const read = parseFieldPattern(text);
 			expect(read.ok ? read.value.text : read.why).not.toBeUndefined();
 			if (!read.ok) {
 				return;
 			}
 
-			standsAt(object, read.value.steps);
-			without(object, read.value.steps);
+			lookupPattern(object, read.value.steps);
+			omitPattern(object, read.value.steps);
 		}), {numRuns: 2000});
 	});
 });

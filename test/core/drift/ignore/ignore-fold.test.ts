@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {parseConfig} from '../../../../source/core/config/parse.ts';
 import {compareObjects} from '../../../../source/core/drift/compare.ts';
-import {noSurroundings} from '../../../../source/core/drift/fold.ts';
-import {folds} from '../../../../source/core/drift/folds/folds.ts';
-import {ignoreFold} from '../../../../source/core/drift/ignore/ignore-fold.ts';
-import {printPath} from '../../../../source/core/drift/path.ts';
-import {compareByServer} from '../../../../source/core/drift/server.ts';
+import {emptyDriftClusterContext} from '../../../../source/core/drift/fold.ts';
+import {builtInNormalizers} from '../../../../source/core/drift/folds/folds.ts';
+import {createIgnoreNormalizer} from '../../../../source/core/drift/ignore/ignore-fold.ts';
+import {formatFieldPath} from '../../../../source/core/drift/path.ts';
+import {compareWithDryRun} from '../../../../source/core/drift/server.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 const foldOf = (rules: string) => {
@@ -14,7 +14,7 @@ const foldOf = (rules: string) => {
 		throw new Error(config.faults[0]!.message);
 	}
 
-	return ignoreFold(config.value.ignore);
+	return createIgnoreNormalizer(config.value.ignore);
 };
 
 const meta = {name: 'web', namespace: 'shop'};
@@ -27,13 +27,13 @@ const live: JsonValue = {
 };
 
 const sidesWith = (rules: string) => ({
-	desired: stored, live, managers: [], folds: [...folds, foldOf(rules)], surroundings: noSurroundings,
+	desired: stored, live, managers: [], normalizers: [...builtInNormalizers, foldOf(rules)], clusterContext: emptyDriftClusterContext,
 });
 
 const toldBy = (comparison: ReturnType<typeof compareObjects>) => ({
-	changes: comparison.changes.map(({path}) => printPath(path)),
-	ignored: comparison.folded.filter(({code}) => code === 'ignored').map(({path, reason}) => `${printPath(path)} ${reason}`),
-	extras: comparison.extras.map(({path}) => printPath(path)),
+	changes: comparison.changes.map(({path}) => formatFieldPath(path)),
+	ignored: comparison.folded.filter(({code}) => code === 'ignored').map(({path, reason}) => `${formatFieldPath(path)} ${reason}`),
+	extras: comparison.extras.map(({path}) => formatFieldPath(path)),
 });
 
 describe('the fold of a team\'s rules', () => {
@@ -63,7 +63,7 @@ describe('the fold of a team\'s rules', () => {
 	});
 
 	it('folds by the server method too', () => {
-		const told = toldBy(compareByServer(sidesWith('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored));
+		const told = toldBy(compareWithDryRun(sidesWith('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored));
 		expect(told.ignored.toSorted()).toEqual(['spec.parts[1].image by rule 1 in config.yaml:1', 'spec.size by rule 1 in config.yaml:1']);
 		expect(told.changes).not.toContain('spec.size');
 	});

@@ -1,19 +1,19 @@
 import {describe, expect, it} from 'vitest';
-import {readFieldPattern} from '../../../../source/core/drift/ignore/field-pattern.ts';
-import {isFor, ruleFor, type IgnoreRule, type RuleTarget} from '../../../../source/core/drift/ignore/rule.ts';
+import {parseFieldPattern} from '../../../../source/core/drift/ignore/field-pattern.ts';
+import {matchesRuleTarget, findIgnoreRule, type IgnoreRule, type IgnoreRuleTarget} from '../../../../source/core/drift/ignore/rule.ts';
 import type {FieldPath} from '../../../../source/core/drift/path.ts';
-import type {RawChange} from '../../../../source/core/drift/types.ts';
+import type {FieldDifference} from '../../../../source/core/drift/types.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
-import {glob} from '../../../../source/core/text/glob.ts';
+import {createGlob} from '../../../../source/core/text/glob.ts';
 
-const ruleOf = (paths: readonly string[], target: Partial<RuleTarget> = {}, number = 1): IgnoreRule => ({
+const ruleOf = (paths: readonly string[], target: Partial<IgnoreRuleTarget> = {}, number = 1): IgnoreRule => ({
 	number,
 	line: number,
 	target: {
 		group: null, kind: null, namespace: null, name: null, ...target,
 	},
 	paths: paths.map(text => {
-		const read = readFieldPattern(text);
+		const read = parseFieldPattern(text);
 		if (!read.ok) {
 			throw new Error(read.why);
 		}
@@ -23,7 +23,7 @@ const ruleOf = (paths: readonly string[], target: Partial<RuleTarget> = {}, numb
 	reason: null,
 });
 
-const changed = (path: FieldPath, stored: JsonValue, live: JsonValue): RawChange => ({
+const changed = (path: FieldPath, stored: JsonValue, live: JsonValue): FieldDifference => ({
 	path, change: stored === null ? 'extra' : (live === null ? 'missing' : 'changed'), stored, live,
 });
 
@@ -32,28 +32,28 @@ const item = (name: string) => ({keys: [['name', name]] as const});
 const stored: JsonValue = {spec: {replicas: 2, containers: [{name: 'web', image: 'a'}, {name: 'log', image: 'b'}]}};
 const live: JsonValue = {spec: {replicas: 5, containers: [{name: 'mesh', image: 'm'}, {name: 'web', image: 'c'}, {name: 'log', image: 'b'}, {name: 'late', image: 'z'}]}};
 
-const isMeant = (path: string, change: RawChange): boolean => ruleFor([ruleOf([path])], change, {stored, live}) !== null;
+const isMeant = (path: string, change: FieldDifference): boolean => findIgnoreRule([ruleOf([path])], change, {stored, live}) !== null;
 
 describe('the target of a rule', () => {
 	const object = {group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web-1'};
 
-	it.each<[Partial<RuleTarget>, boolean]>([
+	it.each<[Partial<IgnoreRuleTarget>, boolean]>([
 		[{}, true],
-		[{kind: glob('Deployment')}, true],
-		[{kind: glob('deployment')}, false],
-		[{group: glob('apps'), name: glob('web-*')}, true],
-		[{group: glob('')}, false],
-		[{namespace: glob('sh?p')}, true],
-		[{namespace: glob('')}, false],
-		[{name: glob('web')}, false],
+		[{kind: createGlob('Deployment')}, true],
+		[{kind: createGlob('deployment')}, false],
+		[{group: createGlob('apps'), name: createGlob('web-*')}, true],
+		[{group: createGlob('')}, false],
+		[{namespace: createGlob('sh?p')}, true],
+		[{namespace: createGlob('')}, false],
+		[{name: createGlob('web')}, false],
 	])('%o', (target, isTarget) => {
-		expect(isFor(ruleOf(['']), object)).toBe(true);
-		expect(isFor(ruleOf([''], target), object)).toBe(isTarget);
+		expect(matchesRuleTarget(ruleOf(['']), object)).toBe(true);
+		expect(matchesRuleTarget(ruleOf([''], target), object)).toBe(isTarget);
 	});
 
 	it('takes an empty group for the core one, and an empty namespace for a cluster-scoped object', () => {
 		const role = {group: '', kind: 'Namespace', namespace: null, name: 'a'};
-		expect(isFor(ruleOf([''], {group: glob(''), namespace: glob('')}), role)).toBe(true);
+		expect(matchesRuleTarget(ruleOf([''], {group: createGlob(''), namespace: createGlob('')}), role)).toBe(true);
 	});
 });
 
@@ -83,19 +83,19 @@ describe('the paths of a rule', () => {
 	it('means a difference that is larger where nothing else is in it', () => {
 		const annotations = changed(['spec', 'template'], null, {annotations: {a: '1', b: '2'}});
 		const sides = {stored, live: {spec: {template: {annotations: {a: '1', b: '2'}}}}};
-		expect(ruleFor([ruleOf(['/spec/template/annotations/a'])], annotations, sides)).toBeNull();
-		expect(ruleFor([ruleOf(['/spec/template/annotations/a', '/spec/template/annotations/b'])], annotations, sides)?.number).toBe(1);
-		expect(ruleFor([ruleOf(['/spec/template/annotations/a'], {}, 4), ruleOf(['/spec/template/annotations/b'], {}, 5)], annotations, sides)?.number).toBe(4);
-		expect(ruleFor([ruleOf(['/spec/template/labels/a'])], annotations, sides)).toBeNull();
+		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a'])], annotations, sides)).toBeNull();
+		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a', '/spec/template/annotations/b'])], annotations, sides)?.number).toBe(1);
+		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a'], {}, 4), ruleOf(['/spec/template/annotations/b'], {}, 5)], annotations, sides)?.number).toBe(4);
+		expect(findIgnoreRule([ruleOf(['/spec/template/labels/a'])], annotations, sides)).toBeNull();
 	});
 
 	it('means an object as a whole by the empty pointer alone', () => {
 		const whole = changed([], null, null);
-		expect(ruleFor([ruleOf([''])], whole, {stored, live: null})?.number).toBe(1);
-		expect(ruleFor([ruleOf(['/spec'])], whole, {stored, live: null})).toBeNull();
+		expect(findIgnoreRule([ruleOf([''])], whole, {stored, live: null})?.number).toBe(1);
+		expect(findIgnoreRule([ruleOf(['/spec'])], whole, {stored, live: null})).toBeNull();
 	});
 
 	it('gives the first rule that means it', () => {
-		expect(ruleFor([ruleOf(['/metadata'], {}, 1), ruleOf(['/spec'], {}, 2), ruleOf([''], {}, 3)], image, {stored, live})?.number).toBe(2);
+		expect(findIgnoreRule([ruleOf(['/metadata'], {}, 1), ruleOf(['/spec'], {}, 2), ruleOf([''], {}, 3)], image, {stored, live})?.number).toBe(2);
 	});
 });

@@ -1,7 +1,7 @@
 import {readManagedFields} from '../../../../source/core/drift/fields/managed-fields.ts';
-import {valueAt} from '../../../../source/core/drift/fields/steps.ts';
-import {nextWrites, type NextWrites} from '../../../../source/core/drift/next/next-writes.ts';
-import type {PlannedWrite, WriteContext} from '../../../../source/core/drift/next/types.ts';
+import {lookupField} from '../../../../source/core/drift/fields/steps.ts';
+import {predictApplyOutcomes, type ApplyPredictions} from '../../../../source/core/drift/next/next-writes.ts';
+import type {PlannedApply, ApplyContext} from '../../../../source/core/drift/next/types.ts';
 import type {FieldPath} from '../../../../source/core/drift/path.ts';
 import {isMapping} from '../../../../source/core/record/json-kinds.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
@@ -20,20 +20,20 @@ export const liveOf = (document: Parts, holders: readonly Holder[]): JsonValue =
 	},
 });
 
-type Options = Partial<Omit<PlannedWrite, 'previous' | 'desired'>> & {
+type Options = Partial<Omit<PlannedApply, 'previous' | 'desired'>> & {
 	readonly typed?: boolean;
 	/** What the deployed revision has; the same as what is stored unless told. */
 	readonly previous?: JsonValue;
 	/** What revision 3 has; the same unless told. */
 	readonly target?: JsonValue;
-	readonly ours?: string | null;
+	readonly releaseManager?: string | null;
 };
 
 /** What the verdicts rest on, of an object that is stored and lives so. */
-export const contextOf = (stored: JsonValue, live: JsonValue, {typed = true, previous = stored, target = stored, ours = 'helm', method = 'csa', forced = false, migrates = false}: Options = {}): WriteContext => ({
+export const contextOf = (stored: JsonValue, live: JsonValue, {typed = true, previous = stored, target = stored, releaseManager: ours = 'helm', method = 'csa', forced = false, migrates = false}: Options = {}): ApplyContext => ({
 	typed,
 	entries: readManagedFields(live),
-	ours,
+	releaseManager: ours,
 	live,
 	upgrade: {
 		method, forced, migrates, previous, desired: stored,
@@ -44,12 +44,12 @@ export const contextOf = (stored: JsonValue, live: JsonValue, {typed = true, pre
 });
 
 /** The verdicts on the difference at a path. */
-export const judge = (context: WriteContext, ...path: FieldPath): NextWrites => {
-	const [stored, live] = [valueAt(context.upgrade.desired, path), valueAt(context.live, path)];
-	return nextWrites({
+export const judge = (context: ApplyContext, ...path: FieldPath): ApplyPredictions => {
+	const [stored, live] = [lookupField(context.upgrade.desired, path), lookupField(context.live, path)];
+	return predictApplyOutcomes({
 		path, change: live === null ? 'missing' : (stored === null ? 'extra' : 'changed'), stored: stored?.value ?? null, live: live?.value ?? null,
 	}, context);
 };
 
 /** The two outcomes without their reasons. */
-export const words = ({upgrade, rollback}: NextWrites): string => `${upgrade.outcome} ${rollback.outcome}`;
+export const words = ({upgrade, rollback}: ApplyPredictions): string => `${upgrade.outcome} ${rollback.outcome}`;

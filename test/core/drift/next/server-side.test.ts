@@ -101,8 +101,8 @@ describe('a server-side apply', () => {
 
 	it('is done by whoever writes the release', () => {
 		const live = liveOf(config({a: '9', b: '2'}), [holds('helm-controller', 'Apply', 'a', 'b')]);
-		expect(words(judge(contextOf(stored, live, {...server, ours: 'helm-controller'}), 'data', 'a'))).toBe('restored restored');
-		expect(words(judge(contextOf(stored, live, {...server, ours: null}), 'data', 'a'))).toBe('fails fails');
+		expect(words(judge(contextOf(stored, live, {...server, releaseManager: 'helm-controller'}), 'data', 'a'))).toBe('restored restored');
+		expect(words(judge(contextOf(stored, live, {...server, releaseManager: null}), 'data', 'a'))).toBe('fails fails');
 	});
 
 	it('cannot be judged where the live object was read without its writers', () => {

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {plannedMethods} from '../../../../source/core/drift/next/method.ts';
-import {isTyped} from '../../../../source/core/drift/next/typed.ts';
+import {predictApplyMethods} from '../../../../source/core/drift/next/method.ts';
+import {isInHelmScheme} from '../../../../source/core/drift/next/typed.ts';
 import {contextOf, judge, liveOf, words, type Parts} from './context.ts';
 
 const config = (data: Parts, metadata: Parts = {}): Parts => ({apiVersion: 'v1', kind: 'ConfigMap', metadata, data});
@@ -48,8 +48,8 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 	});
 });
 
-describe('plannedMethods', () => {
-	it.each<[string, Parameters<typeof plannedMethods>[0], string, string]>([
+describe('predictApplyMethods', () => {
+	it.each<[string, Parameters<typeof predictApplyMethods>[0], string, string]>([
 		['Helm 3, always client-side', {major: 3, last: 'ssa', deployed: 'ssa', target: 'ssa'}, 'csa', 'csa'],
 		['Helm 4 by the record', {major: 4, last: 'ssa', deployed: 'ssa', target: 'ssa'}, 'ssa', 'ssa'],
 		['Helm 4 over Helm 3', {major: 4, last: null, deployed: null, target: null}, 'csa', 'csa'],
@@ -58,17 +58,17 @@ describe('plannedMethods', () => {
 		['no Helm, over records without ssa', {major: null, last: null, deployed: null, target: 'csa'}, 'csa', 'csa'],
 		['no Helm, over ssa', {major: null, last: 'ssa', deployed: 'ssa', target: null}, 'null', 'csa'],
 	])('chooses for %s', (_what, facts, upgrade, rollback) => {
-		const planned = plannedMethods(facts);
+		const planned = predictApplyMethods(facts);
 		expect([String(planned.upgrade.method), String(planned.rollback.method)]).toEqual([upgrade, rollback]);
 	});
 
 	it('takes claims over in every rollback, and in an upgrade over a client-side revision', () => {
-		const migrates = (deployed: string | null) => plannedMethods({major: 4, last: 'ssa', deployed, target: 'ssa'});
+		const migrates = (deployed: string | null) => predictApplyMethods({major: 4, last: 'ssa', deployed, target: 'ssa'});
 		expect([migrates('ssa'), migrates('csa'), migrates(null)].map(({upgrade, rollback}) => [upgrade.migrates, rollback.migrates])).toEqual([[false, true], [true, true], [true, true]]);
 	});
 });
 
-describe('isTyped', () => {
+describe('isInHelmScheme', () => {
 	it.each([
 		['v1', 'ConfigMap', true],
 		['apps/v1', 'Deployment', true],
@@ -85,6 +85,6 @@ describe('isTyped', () => {
 		['v2', 'ConfigMap', false],
 		['', '', false],
 	])('%s %s: %s', (apiVersion, kind, expected) => {
-		expect(isTyped(apiVersion, kind)).toBe(expected);
+		expect(isInHelmScheme(apiVersion, kind)).toBe(expected);
 	});
 });

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {mapVersions, type ServedNow} from '../../../../source/core/manifest/convert/map-versions.ts';
-import {readYaml} from '../../../../source/core/manifest/read-yaml.ts';
+import {migrateApiVersions, type ServedApiSnapshot} from '../../../../source/core/manifest/convert/map-versions.ts';
+import {parseHelmYaml} from '../../../../source/core/manifest/read-yaml.ts';
 
-const served = (...kinds: readonly string[]): ServedNow => ({
+const served = (...kinds: readonly string[]): ServedApiSnapshot => ({
 	kinds: kinds.map(text => {
 		const [apiVersion, kind] = text.split(' ') as [string, string];
 		return {apiVersion, kind};
@@ -28,7 +28,7 @@ const now = served(
 );
 
 const mapped = (manifest: string, where = now) => {
-	const result = mapVersions(manifest, where);
+	const result = migrateApiVersions(manifest, where);
 	if (!result.ok) {
 		throw new Error(`Line ${result.line}`);
 	}
@@ -38,7 +38,7 @@ const mapped = (manifest: string, where = now) => {
 
 /** The only document that comes out, as Helm reads it. */
 const valueOf = (manifest: string) => {
-	const read = readYaml(mapped(manifest).manifest.replace(/^---\n/v, ''));
+	const read = parseHelmYaml(mapped(manifest).manifest.replace(/^---\n/v, ''));
 	return read.ok ? read.value : null;
 };
 
@@ -83,7 +83,7 @@ describe('a stored manifest is mapped to what is served', () => {
 	});
 
 	it('says where it cannot change a text alone', () => {
-		expect(mapVersions('---\na: b\n---\nkind: CronJob\napiVersion: &v batch/v1beta1\nmetadata:\n  name: a\n  annotations:\n    was: *v\n', now)).toMatchObject({ok: false, line: 4});
+		expect(migrateApiVersions('---\na: b\n---\nkind: CronJob\napiVersion: &v batch/v1beta1\nmetadata:\n  name: a\n  annotations:\n    was: *v\n', now)).toMatchObject({ok: false, line: 4});
 	});
 });
 

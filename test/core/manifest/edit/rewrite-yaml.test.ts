@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import {rewriteYaml} from '../../../../source/core/manifest/edit/rewrite-yaml.ts';
-import {readYaml} from '../../../../source/core/manifest/read-yaml.ts';
+import {parseHelmYaml} from '../../../../source/core/manifest/read-yaml.ts';
 import type {JsonValue} from '../../../../source/core/record/types.ts';
 
 type Mapping = Readonly<Record<string, JsonValue>>;
 
 const read = (text: string): Mapping => {
-	const result = readYaml(text);
+	const result = parseHelmYaml(text);
 	if (!result.ok) {
 		throw new Error(result.message);
 	}

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {objectFile, planFile} from '../../../../source/core/plan/saved-plan.ts';
-import {isRecordFile, readSaved} from '../../../../source/core/plan/undo/saved-records.ts';
+import {getResourceBackupPath, backupPlanFileName} from '../../../../source/core/plan/saved-plan.ts';
+import {isRecordFile, parseBackup} from '../../../../source/core/plan/undo/saved-records.ts';
 import {recordOf} from '../release.ts';
 
 const {raw} = recordOf({revision: 1, status: 'deployed'});
@@ -23,7 +23,7 @@ const toObject = {
 };
 
 const plan = (...writes: readonly unknown[]) => ({
-	name: planFile, content: JSON.stringify({
+	name: backupPlanFileName, content: JSON.stringify({
 		action: 'adopt',
 		digest: 'd',
 		release: {namespace: 'shop', name: 'web', driver: 'secret'},
@@ -34,15 +34,15 @@ const plan = (...writes: readonly unknown[]) => ({
 
 const record = {name: 'sh.helm.release.v1.web.v1.json', content: raw};
 
-const saved = {name: objectFile('ConfigMap/shop/web'), content: '{"kind": "ConfigMap"}'};
+const saved = {name: getResourceBackupPath('ConfigMap/shop/web'), content: '{"kind": "ConfigMap"}'};
 
 describe('a backup that is read back', () => {
 	it('of an older version had records alone, and did not say so', () => {
-		expect(readSaved('id', [plan(toRecord), record])).toMatchObject({ok: true, value: {plan: {writes: [{...toRecord, subject: 'record'}]}, records: [{object: {name: 'sh.helm.release.v1.web.v1'}}]}});
+		expect(parseBackup('id', [plan(toRecord), record])).toMatchObject({ok: true, value: {plan: {writes: [{...toRecord, subject: 'record'}]}, records: [{object: {name: 'sh.helm.release.v1.web.v1'}}]}});
 	});
 
 	it('has live objects beside its records', () => {
-		const read = readSaved('id', [plan(toObject), record, saved]);
+		const read = parseBackup('id', [plan(toObject), record, saved]);
 		expect(read).toMatchObject({ok: true, value: {plan: {writes: [toObject]}, records: {length: 1}}});
 		expect(read.ok && read.value.objects.get('ConfigMap/shop/web')).toEqual({kind: 'ConfigMap'});
 		expect([record, saved, plan()].map(file => isRecordFile(file))).toEqual([true, false, false]);
@@ -56,6 +56,6 @@ describe('a backup that is read back', () => {
 		['a write to something else', [plan({...toObject, subject: 'thing'}), record, saved]],
 		['a write without the writers that it let go', [plan({...toObject, disowned: [{}]}), record, saved]],
 	])('is refused with %s', (_what, files) => {
-		expect(readSaved('id', files)).toMatchObject({ok: false, problem: {code: 'input-unreadable'}});
+		expect(parseBackup('id', files)).toMatchObject({ok: false, problem: {code: 'input-unreadable'}});
 	});
 });

@@ -1,7 +1,7 @@
 /** Taking back an uninstall that did not end: only where nothing is missing, by a write to the newest record. */
 import {describe, expect, it} from 'vitest';
-import {bringBackPlan} from '../../../../source/core/plan/uninstall/bring-back.ts';
-import {isUninstall} from '../../../../source/core/plan/uninstall/types.ts';
+import {buildCancelUninstallPlan} from '../../../../source/core/plan/uninstall/bring-back.ts';
+import {isUninstallPlan} from '../../../../source/core/plan/uninstall/types.ts';
 import {absentAt, configMaps, historyOf, liveAt, marks, type Told} from '../release.ts';
 import {codesOf, factsOf, type Changes} from './facts.ts';
 
@@ -11,12 +11,12 @@ const stuck: Told = {
 		status: 'uninstalling', description: 'Deletion in progress (or silently failed)', deleted: '2026-11-02T03:02:00Z', first_deployed: '2026-11-02T03:00:00Z', last_deployed: '2026-11-02T03:01:00Z',
 	}},
 };
-const planOf = (told: readonly Told[], changes: Changes = {}) => bringBackPlan(factsOf(historyOf(...told), {live, ...changes}));
+const planOf = (told: readonly Told[], changes: Changes = {}) => buildCancelUninstallPlan(factsOf(historyOf(...told), {live, ...changes}));
 
 describe('bringing back', () => {
 	it('writes body and label of the newest record, and takes the time of the deletion away', () => {
 		const plan = planOf([{revision: 1, status: 'superseded'}, stuck]);
-		expect([plan.verdict, plan.action, isUninstall(plan), plan.steps.map(({id}) => id)]).toEqual(['go', 'uninstall', false, ['backup', 'write', 'check', 'watch']]);
+		expect([plan.verdict, plan.action, isUninstallPlan(plan), plan.steps.map(({id}) => id)]).toEqual(['go', 'uninstall', false, ['backup', 'write', 'check', 'watch']]);
 		expect(plan.steps[1]?.patch).toEqual({
 			subject: 'record',
 			object: 'Secret/shop/sh.helm.release.v1.web.v2',

@@ -1,16 +1,16 @@
 /** Facts of an uninstall for tests: a healthy world around a history, with Helm 4.3.1 and fresh discovery, one hour later. */
-import {judgeLock} from '../../../../source/core/ledger/judge-lock.ts';
+import {evaluateLock} from '../../../../source/core/ledger/judge-lock.ts';
 import type {History} from '../../../../source/core/ledger/types.ts';
 import {splitManifest} from '../../../../source/core/manifest/split.ts';
-import type {LeftObject} from '../../../../source/core/plan/outcome.ts';
-import {builtInProtection} from '../../../../source/core/plan/protected.ts';
-import {takenRelease, type UninstallFacts} from '../../../../source/core/plan/uninstall/facts.ts';
+import type {RemainingResource} from '../../../../source/core/plan/outcome.ts';
+import {defaultProtection} from '../../../../source/core/plan/protected.ts';
+import {getReleaseToUninstall, type UninstallFacts} from '../../../../source/core/plan/uninstall/facts.ts';
 import type {UninstallOutcome, UninstallPlan} from '../../../../source/core/plan/uninstall/types.ts';
-import {uninstallPlan} from '../../../../source/core/plan/uninstall/uninstall-plan.ts';
-import {policyFor} from '../../../../source/core/policy/policy-for.ts';
+import {buildUninstallPlan} from '../../../../source/core/plan/uninstall/uninstall-plan.ts';
+import {resolvePolicy} from '../../../../source/core/policy/policy-for.ts';
 import type {PolicyFlags} from '../../../../source/core/policy/policy.ts';
-import {noPolicies} from '../../../../source/core/policy/types.ts';
-import {known} from '../../../../source/core/problem/known.ts';
+import {emptyReleasePolicies} from '../../../../source/core/policy/types.ts';
+import {toKnown} from '../../../../source/core/problem/known.ts';
 import {began, kinds} from '../release.ts';
 
 export const helm3 = {
@@ -22,9 +22,9 @@ export const helm4 = {
 } as const;
 
 /** The policy of an uninstall by flags alone. */
-export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] => policyFor('uninstall', {
+export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] => resolvePolicy('uninstall', {
 	context: 'kind', namespace: 'shop', name: 'web', isOwned: false,
-}, noPolicies, flags);
+}, emptyReleasePolicies, flags);
 
 export const served = [
 	...kinds,
@@ -38,10 +38,10 @@ export type Changes = Partial<Omit<UninstallFacts, 'history' | 'documents' | 'ho
 export const factsOf = (history: History, changes: Changes = {}): UninstallFacts => {
 	const now = began + 3_600_000;
 	const clientDead = changes.clientDead ?? null;
-	const release = takenRelease({history});
+	const release = getReleaseToUninstall({history});
 	return {
 		history,
-		lock: judgeLock(history, {
+		lock: evaluateLock(history, {
 			now, nowIsFloor: false, staleAfter: 900, clientDead,
 		}),
 		clientDead,
@@ -54,32 +54,32 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 			context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid',
 		},
 		helmFlags: [],
-		served: known({kinds: served, unanswered: []}),
+		served: toKnown({kinds: served, unavailableGroups: []}),
 		documents: splitManifest(release?.manifest ?? ''),
 		hooks: (release?.hooks ?? []).map(({manifest}, index) => ({index, documents: splitManifest(manifest)})),
 		crds: [],
 		live: new Map(),
-		triedHooks: new Map(),
+		hookDryRuns: new Map(),
 		volumes: new Map(),
-		madeClaims: known([]),
+		statefulSetPvcs: toKnown([]),
 		ofKinds: new Map(),
 		releasesIn: new Map(),
 		controllers: new Map(),
-		home: known(null),
+		home: toKnown(null),
 		dependents: [],
 		denied: [],
 		policy: policyOf({}),
-		policies: noPolicies,
+		policies: emptyReleasePolicies,
 		keepHistory: false,
 		acknowledge: [],
-		protection: builtInProtection,
-		world: 'cluster',
+		protection: defaultProtection,
+		backend: 'cluster',
 		readOnly: false,
 		...changes,
 	};
 };
 
-export const planOf = (history: History, changes: Changes = {}): UninstallPlan => uninstallPlan(factsOf(history, changes));
+export const planOf = (history: History, changes: Changes = {}): UninstallPlan => buildUninstallPlan(factsOf(history, changes));
 
 /** Each reason as `code object`. */
 export const codesOf = ({reasons}: Pick<UninstallPlan, 'reasons'>): readonly string[] => reasons.map(({code, object}) => object === null ? code : `${code} ${object}`);
@@ -107,4 +107,4 @@ export const outcomeOf = (plan: UninstallPlan, before: History, changes: Partial
 	...changes,
 });
 
-export const leftAt = (address: string, finalizers: readonly string[] = [], deletedAt: string | null = '2026-11-02T04:00:00Z'): LeftObject => ({address, deletedAt, finalizers});
+export const leftAt = (address: string, finalizers: readonly string[] = [], deletedAt: string | null = '2026-11-02T04:00:00Z'): RemainingResource => ({address, deletedAt, finalizers});

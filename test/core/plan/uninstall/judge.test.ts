@@ -1,6 +1,6 @@
 /** How an uninstall is judged while it runs and when it has ended. */
 import {describe, expect, it} from 'vitest';
-import {isAwaited, uninstallJudge} from '../../../../source/core/plan/uninstall/judge.ts';
+import {shouldWaitForDeletion, uninstallEvaluator} from '../../../../source/core/plan/uninstall/judge.ts';
 import {configMaps, historyOf, liveAt, marks} from '../release.ts';
 import {leftAt, outcomeOf, planOf} from './facts.ts';
 
@@ -9,7 +9,7 @@ const live = new Map([liveAt('ConfigMap/shop/web')]);
 const plan = planOf(before, {live});
 const hanging = new Map([liveAt('ConfigMap/shop/web', marks, {metadata: {finalizers: ['example.test/guard']}})]);
 const accepted = planOf(before, {live: hanging, acknowledge: ['finalizer-may-hang']});
-const {afterBadEnd, afterwards, alive, atFirstWrite, badEnd, goodEnd, hasSucceeded} = uninstallJudge;
+const {failureHint: afterBadEnd, afterwards, alive, atFirstWrite, describeFailure: badEnd, describeSuccess: goodEnd, hasSucceeded} = uninstallEvaluator;
 const seen = plan.records.map(record => ({...record, status: 'superseded'}));
 const guard = leftAt('ConfigMap/shop/web', ['example.test/guard']);
 
@@ -53,7 +53,7 @@ describe('a good end', () => {
 		expect(hasSucceeded(outcome)).toBe(true);
 		expect(goodEnd(outcome)[1]).toBe('The object is still there.');
 		expect(goodEnd(outcome)).toContain('ConfigMap/shop/web is being deleted since 2026-11-02T04:00:00Z and waits for the finalizer example.test/guard.');
-		expect([isAwaited(accepted, guard), isAwaited(plan, guard), isAwaited(accepted, leftAt('ConfigMap/shop/web', [], null))]).toEqual([false, true, true]);
+		expect([shouldWaitForDeletion(accepted, guard), shouldWaitForDeletion(plan, guard), shouldWaitForDeletion(accepted, leftAt('ConfigMap/shop/web', [], null))]).toEqual([false, true, true]);
 	});
 });
 

@@ -1,7 +1,7 @@
 /** What an uninstall is planned to do: what goes, what stays, what stops it and what is said of it. */
 import {describe, expect, it} from 'vitest';
-import {uninstallPlan} from '../../../../source/core/plan/uninstall/uninstall-plan.ts';
-import {known} from '../../../../source/core/problem/known.ts';
+import {buildUninstallPlan} from '../../../../source/core/plan/uninstall/uninstall-plan.ts';
+import {toKnown} from '../../../../source/core/problem/known.ts';
 import {absentAt, configMaps, historyOf, hookOf, liveAt, marks, objectOf} from '../release.ts';
 import {changesOf, codesOf, factsOf, helm3, planOf, policyOf, served, type Changes} from './facts.ts';
 
@@ -75,7 +75,7 @@ describe('what stays', () => {
 		const notes = planOf(history, {
 			crds: ['widgets.example.test'],
 			live: new Map([liveAt('StatefulSet.apps/shop/db'), liveAt('Job.batch/shop/migrate'), absentAt('Job.batch/shop/bye')]),
-			madeClaims: known([{address: 'PersistentVolumeClaim/shop/data-db-0', maker: 'StatefulSet.apps/shop/db', deleted: false}]),
+			statefulSetPvcs: toKnown([{address: 'PersistentVolumeClaim/shop/data-db-0', statefulSet: 'StatefulSet.apps/shop/db', deleted: false}]),
 		}).notes.join('\n');
 		expect(notes).toContain('Definitions of the chart\'s crds/ stay, and with them all objects of their kinds: widgets.example.test.');
 		expect(notes).toContain('1 claim made by a StatefulSet\'s template stays, with the data: PersistentVolumeClaim/shop/data-db-0.');
@@ -114,7 +114,7 @@ describe('objects of others', () => {
 
 describe('data that goes', () => {
 	const live = new Map([liveAt('PersistentVolumeClaim/shop/data')]);
-	const message = (volume: {readonly name: string; readonly reclaim: string | null} | null): string => reasonOf(planOf(deployed(claim), {live, volumes: new Map([['PersistentVolumeClaim/shop/data', known(volume)]])}), 'loses-claim');
+	const message = (volume: {readonly name: string; readonly reclaim: string | null} | null): string => reasonOf(planOf(deployed(claim), {live, volumes: new Map([['PersistentVolumeClaim/shop/data', toKnown(volume)]])}), 'loses-claim');
 
 	it('stops until it is acknowledged, and says what becomes of the volume', () => {
 		expect(message({name: 'pv-1', reclaim: 'Delete'})).toContain('its volume pv-1 is deleted with it (reclaim policy Delete), and the data with the volume');
@@ -129,7 +129,7 @@ describe('data that goes', () => {
 	it('is also what a StatefulSet takes along', () => {
 		const plan = planOf(deployed(objectOf('apps/v1', 'StatefulSet', 'db')), {
 			live: new Map([liveAt('StatefulSet.apps/shop/db')]),
-			madeClaims: known([{address: 'PersistentVolumeClaim/shop/data-db-0', maker: 'StatefulSet.apps/shop/db', deleted: true}]),
+			statefulSetPvcs: toKnown([{address: 'PersistentVolumeClaim/shop/data-db-0', statefulSet: 'StatefulSet.apps/shop/db', deleted: true}]),
 		});
 		expect(codesOf(plan)).toEqual(['loses-claim PersistentVolumeClaim/shop/data-db-0']);
 	});
@@ -139,7 +139,7 @@ describe('data that goes', () => {
 		const plan = planOf(deployed(manifest), {
 			live: new Map([liveAt('Namespace/shop'), liveAt('CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test')]),
 			releasesIn: new Map([['shop', ['cart', 'web2']]]),
-			ofKinds: new Map([['CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test', known(3)]]),
+			ofKinds: new Map([['CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test', toKnown(3)]]),
 		});
 		expect(codesOf(plan)).toEqual(['loses-namespace Namespace/shop', 'loses-kind CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test']);
 		expect(reasonOf(plan, 'loses-namespace')).toContain('the releases cart and web2 among it, and the records of this release');
@@ -170,7 +170,7 @@ describe('what will hang', () => {
 
 	it('says what looks like its controller, and is none where that runs and stays', () => {
 		const key = 'ConfigMap/shop/web example.test/guard';
-		const seen = (ready: number, unread = false, workload = 'Deployment/ops/guard') => new Map([[key, {found: ready < 0 ? [] : [{workload, ready, wanted: 1}], unread}]]);
+		const seen = (ready: number, unread = false, workload = 'Deployment/ops/guard') => new Map([[key, {found: ready < 0 ? [] : [{workload, ready, wanted: 1}], isUnreadable: unread}]]);
 		const live = held(['example.test/guard']);
 		const alive = planOf(deployed(), {live, controllers: seen(1)});
 		expect([codesOf(alive), alive.notes.join(' ').includes('Deployment/ops/guard (1 ready) looks like its controller, and runs.')]).toEqual([[], true]);
@@ -201,7 +201,7 @@ describe('what Helm cannot do', () => {
 	});
 
 	it('is a group that did not answer, and discovery that failed', () => {
-		expect(codesOf(planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')), {served: known({kinds: served, unanswered: ['gone.test/v1']})}))).toContain('kind-unanswered gone.test/v1 Thing');
+		expect(codesOf(planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')), {served: toKnown({kinds: served, unavailableGroups: ['gone.test/v1']})}))).toContain('kind-unanswered gone.test/v1 Thing');
 		expect(codesOf(planOf(deployed(), {served: {known: false, why: 'failed'}, live: new Map([liveAt('ConfigMap/shop/web')])}))).toEqual(['discovery-failed']);
 	});
 
@@ -275,8 +275,8 @@ describe('hooks', () => {
 	});
 
 	it('cannot be created in a namespace that goes', () => {
-		const home = known({
-			name: 'shop', phase: 'Terminating', leaving: {since: '2026-11-02T03:00:00Z', finalizers: []}, conditions: [],
+		const home = toKnown({
+			name: 'shop', phase: 'Terminating', deletion: {since: '2026-11-02T03:00:00Z', finalizers: []}, conditions: [],
 		});
 		expect(codesOf(planOf(history, {live, home}))).toEqual(['namespace-leaving Namespace/shop']);
 		expect(codesOf(planOf(deployed(), {live, home}))).toEqual([]);
@@ -311,7 +311,7 @@ describe('the digest', () => {
 
 describe('a plan from files', () => {
 	it('says what the manifest says, and runs nothing', () => {
-		const plan = uninstallPlan(factsOf(deployed(), {world: 'folder', served: {known: false, why: 'not-asked'}, helm: null}));
+		const plan = buildUninstallPlan(factsOf(deployed(), {backend: 'folder', served: {known: false, why: 'not-asked'}, helm: null}));
 		expect([changesOf(plan), codesOf(plan), plan.unavailable?.code]).toEqual([['delete ConfigMap/shop/web'], [], 'folder']);
 	});
 });

@@ -3,7 +3,7 @@
  *
  * As in Kubernetes' `parsers.ParseImageName`, the tag follows the last colon that has no slash after it.
  */
-export const isLatest = (image: string): boolean => {
+export const usesLatestTag = (image: string): boolean => {
 	const [name = '', digest] = image.split('@');
 	const tag = /:([^\/:]+)$/v.exec(name)?.[1];
 	return tag === undefined ? digest === undefined : tag === 'latest';

@@ -1,21 +1,21 @@
 import {isSameQuantity} from '../../../quantity/quantity.ts';
 import {isMapping} from '../../../record/json-kinds.ts';
-import {sameValue} from '../../../record/same-value.ts';
+import {isJsonEqual} from '../../../record/same-value.ts';
 import type {JsonValue} from '../../../record/types.ts';
-import {valueAt} from '../../fields/steps.ts';
-import {isLeftOut} from '../shapes/is-empty.ts';
-import {placeBelow} from '../shapes/place-of.ts';
-import type {FieldShape, Place} from '../shapes/types.ts';
-import {at, mappingOf} from './around.ts';
+import {lookupField} from '../../fields/steps.ts';
+import {isEquivalentToOmitted} from '../shapes/is-empty.ts';
+import {findChildSchemaNode} from '../shapes/place-of.ts';
+import type {FieldSchema, SchemaNode} from '../shapes/types.ts';
+import {getFieldOrNull, toMappingOrEmpty} from './around.ts';
 import {networkingDefaults} from './networking.ts';
 import {podDefaults} from './pods.ts';
 import {policyDefaults} from './policies.ts';
 import {scalingDefaults} from './scaling.ts';
-import type {Around, Defaults} from './types.ts';
+import type {DefaultingContext, FieldDefaults} from './types.ts';
 import {volumeDefaults} from './volumes.ts';
 import {workloadDefaults} from './workloads.ts';
 
-const defaults: Defaults = {
+const apiDefaults: FieldDefaults = {
 	...podDefaults,
 	...volumeDefaults,
 	...workloadDefaults,
@@ -25,36 +25,36 @@ const defaults: Defaults = {
 };
 
 /** Every `GoType.field` that has a default. */
-export const defaultNames: readonly string[] = Object.keys(defaults);
+export const defaultedFieldNames: readonly string[] = Object.keys(apiDefaults);
 
-const defaultOf = (place: Place, around: Around): JsonValue | undefined => {
-	const name = `${place.type}.${place.field}`;
-	const found = Object.hasOwn(defaults, name) ? defaults[name]! : undefined;
-	return typeof found === 'function' ? found(around) : found;
+const resolveDefault = (schemaNode: SchemaNode, defaultContext: DefaultingContext): JsonValue | undefined => {
+	const name = `${schemaNode.type}.${schemaNode.field}`;
+	const found = Object.hasOwn(apiDefaults, name) ? apiDefaults[name]! : undefined;
+	return typeof found === 'function' ? found(defaultContext) : found;
 };
 
-const lastKey = ({path}: Around): string => {
+const getLastPathKey = ({path}: DefaultingContext): string => {
 	const last = path.at(-1);
 	return typeof last === 'string' ? last : '';
 };
 
 /** Returns the context of the map that contains the current entry. */
-const aroundMapping = ({path, context}: Around): Around => {
-	const above = path.slice(0, -2);
+const getParentMapContext = ({path, context}: DefaultingContext): DefaultingContext => {
+	const parentPath = path.slice(0, -2);
 	return {
-		stored: mappingOf(valueAt(context.desired, above)?.value),
-		live: mappingOf(valueAt(context.live, above)?.value),
+		stored: toMappingOrEmpty(lookupField(context.desired, parentPath)?.value),
+		live: toMappingOrEmpty(lookupField(context.live, parentPath)?.value),
 		path: path.slice(0, -1),
 		context,
 	};
 };
 
 /** A subset is enough, because an older API server may not set every default. */
-const isWithin = (value: JsonValue, whole: JsonValue, isSame: typeof sameValue): boolean => isMapping(value) && isMapping(whole)
-	? Object.entries(value).every(([name, inner]) => inner === null || (Object.hasOwn(whole, name) && isWithin(inner, whole[name]!, isSame)))
-	: isSame(value, whole);
+const isSubsetOfDefault = (value: JsonValue, defaultValue: JsonValue, isSame: typeof isJsonEqual): boolean => isMapping(value) && isMapping(defaultValue)
+	? Object.entries(value).every(([name, inner]) => inner === null || (Object.hasOwn(defaultValue, name) && isSubsetOfDefault(inner, defaultValue[name]!, isSame)))
+	: isSame(value, defaultValue);
 
-const holdsQuantities = ({value}: FieldShape): boolean => value.form === 'quantity' || (value.form === 'map' && value.of.form === 'quantity');
+const isQuantityField = ({value}: FieldSchema): boolean => value.form === 'quantity' || (value.form === 'map' && value.of.form === 'quantity');
 
 /**
  * Whether a live value is the API server's default for this field, or consists only of defaults.
@@ -62,22 +62,22 @@ const holdsQuantities = ({value}: FieldShape): boolean => value.form === 'quanti
  * A pointer field matches only if the field itself is defaulted: a probe with default settings was still added by
  * someone.
  */
-export const isDefault = (place: Place, value: JsonValue, around: Around): boolean => {
-	const filled = place.part === 'entry'
-		? at(mappingOf(defaultOf(place, aroundMapping(around))), lastKey(around))
-		: (place.part === 'field' ? defaultOf(place, around) : undefined);
-	if (filled !== undefined && filled !== null && isWithin(value, filled, holdsQuantities(place.shape) ? isSameQuantity : sameValue)) {
+export const isApiDefault = (schemaNode: SchemaNode, value: JsonValue, defaultContext: DefaultingContext): boolean => {
+	const defaultValue = schemaNode.part === 'entry'
+		? getFieldOrNull(toMappingOrEmpty(resolveDefault(schemaNode, getParentMapContext(defaultContext))), getLastPathKey(defaultContext))
+		: (schemaNode.part === 'field' ? resolveDefault(schemaNode, defaultContext) : undefined);
+	if (defaultValue !== undefined && defaultValue !== null && isSubsetOfDefault(value, defaultValue, isQuantityField(schemaNode.shape) ? isSameQuantity : isJsonEqual)) {
 		return true;
 	}
 
-	if (place.shape.pointer || place.shape.value.form !== 'struct' || !isMapping(value)) {
+	if (schemaNode.shape.pointer || schemaNode.shape.value.form !== 'struct' || !isMapping(value)) {
 		return false;
 	}
 
 	return Object.entries(value).every(([name, inner]) => {
-		const below = placeBelow(place, name);
-		const path = [...around.path, name];
-		return below !== null && (isLeftOut(below.shape, inner)
-			|| isDefault(below, inner, {stored: mappingOf(at(around.stored, lastKey(around))), live: value, path, context: around.context}));
+		const childNode = findChildSchemaNode(schemaNode, name);
+		const path = [...defaultContext.path, name];
+		return childNode !== null && (isEquivalentToOmitted(childNode.shape, inner)
+			|| isApiDefault(childNode, inner, {stored: toMappingOrEmpty(getFieldOrNull(defaultContext.stored, getLastPathKey(defaultContext))), live: value, path, context: defaultContext.context}));
 	});
 };

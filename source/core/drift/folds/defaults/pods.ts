@@ -1,50 +1,50 @@
 import type {JsonValue} from '../../../record/types.ts';
-import {holdersOf} from '../holders-of.ts';
-import {at, has, podSpecOf, textOr} from './around.ts';
-import {isLatest} from './image-tag.ts';
-import type {Around, Defaults} from './types.ts';
+import {findOwningManagers} from '../holders-of.ts';
+import {getFieldOrNull, hasFieldValue, getEnclosingPodSpec, getStringOr} from './around.ts';
+import {usesLatestTag} from './image-tag.ts';
+import type {DefaultingContext, FieldDefaults} from './types.ts';
 
 /**
  * The default depends on the stored image tag but is not recomputed when the image changes. A live policy that only
  * Helm or the API server wrote is therefore accepted as the default for an earlier image.
  */
-const pullPolicy = (around: Around): JsonValue => {
-	const byImage = isLatest(textOr(around.stored, 'image', '')) ? 'Always' : 'IfNotPresent';
-	const live = at(around.live, 'imagePullPolicy');
-	const {managers, ours} = around.context;
-	const isNobodys = managers.length > 0 && holdersOf(around.context, around.path).every(({manager}) => manager === ours);
-	return isNobodys && (live === 'Always' || live === 'IfNotPresent') ? live : byImage;
+const getDefaultPullPolicy = (defaultContext: DefaultingContext): JsonValue => {
+	const policyForImage = usesLatestTag(getStringOr(defaultContext.stored, 'image', '')) ? 'Always' : 'IfNotPresent';
+	const live = getFieldOrNull(defaultContext.live, 'imagePullPolicy');
+	const {managers, releaseManager} = defaultContext.context;
+	const hasNoOtherOwner = managers.length > 0 && findOwningManagers(defaultContext.context, defaultContext.path).every(({manager}) => manager === releaseManager);
+	return hasNoOtherOwner && (live === 'Always' || live === 'IfNotPresent') ? live : policyForImage;
 };
 
-const onlyInPods = (value: JsonValue) => ({context}: Around): JsonValue | undefined => context.group === '' && context.kind === 'Pod' ? value : undefined;
+const defaultForPodsOnly = (value: JsonValue) => ({context}: DefaultingContext): JsonValue | undefined => context.group === '' && context.kind === 'Pod' ? value : undefined;
 
-const container: Defaults = {
-	imagePullPolicy: pullPolicy,
+const containerDefaults: FieldDefaults = {
+	imagePullPolicy: getDefaultPullPolicy,
 	terminationMessagePath: '/dev/termination-log',
 	terminationMessagePolicy: 'File',
 	// Kubernetes 1.27 to 1.32 default to resizing without a restart.
-	resizePolicy: onlyInPods([{resourceName: 'cpu', restartPolicy: 'NotRequired'}, {resourceName: 'memory', restartPolicy: 'NotRequired'}]),
+	resizePolicy: defaultForPodsOnly([{resourceName: 'cpu', restartPolicy: 'NotRequired'}, {resourceName: 'memory', restartPolicy: 'NotRequired'}]),
 };
 
-const ofType = (type: string, fields: Defaults): Defaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
+const prefixWithGoType = (type: string, fields: FieldDefaults): FieldDefaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
 
 /**
  * Defaults for Pods and Pod templates, from `SetDefaults_PodSpec`, `SetDefaults_Container` and related functions in
  * `pkg/apis/core/v1/defaults.go`. Verified on Kubernetes 1.37.2.
  */
-export const podDefaults: Defaults = {
-	...ofType('Container', container),
-	...ofType('EphemeralContainer', container),
+export const podDefaults: FieldDefaults = {
+	...prefixWithGoType('Container', containerDefaults),
+	...prefixWithGoType('EphemeralContainer', containerDefaults),
 	'PodSpec.dnsPolicy': 'ClusterFirst',
 	'PodSpec.restartPolicy': 'Always',
 	'PodSpec.schedulerName': 'default-scheduler',
 	'PodSpec.securityContext': {},
 	'PodSpec.terminationGracePeriodSeconds': 30,
-	'PodSpec.serviceAccount': ({stored}) => has(stored, 'serviceAccountName') ? at(stored, 'serviceAccountName') : undefined,
-	'PodSpec.serviceAccountName': ({stored}) => has(stored, 'serviceAccount') ? at(stored, 'serviceAccount') : undefined,
-	'PodSpec.enableServiceLinks': onlyInPods(true),
+	'PodSpec.serviceAccount': ({stored}) => hasFieldValue(stored, 'serviceAccountName') ? getFieldOrNull(stored, 'serviceAccountName') : undefined,
+	'PodSpec.serviceAccountName': ({stored}) => hasFieldValue(stored, 'serviceAccount') ? getFieldOrNull(stored, 'serviceAccount') : undefined,
+	'PodSpec.enableServiceLinks': defaultForPodsOnly(true),
 	'ContainerPort.protocol': 'TCP',
-	'ContainerPort.hostPort': around => at(podSpecOf(around), 'hostNetwork') === true ? at(around.stored, 'containerPort') : undefined,
+	'ContainerPort.hostPort': defaultContext => getFieldOrNull(getEnclosingPodSpec(defaultContext), 'hostNetwork') === true ? getFieldOrNull(defaultContext.stored, 'containerPort') : undefined,
 	'Probe.failureThreshold': 3,
 	'Probe.periodSeconds': 10,
 	'Probe.successThreshold': 1,
@@ -57,5 +57,5 @@ export const podDefaults: Defaults = {
 	'ResourceFieldSelector.divisor': '0',
 	'FileKeySelector.optional': false,
 	// Requests default to the limits in Pods, but not in Pod templates.
-	'ResourceRequirements.requests': ({stored, context}) => context.group === '' && context.kind === 'Pod' && has(stored, 'limits') ? at(stored, 'limits') : undefined,
+	'ResourceRequirements.requests': ({stored, context}) => context.group === '' && context.kind === 'Pod' && hasFieldValue(stored, 'limits') ? getFieldOrNull(stored, 'limits') : undefined,
 };

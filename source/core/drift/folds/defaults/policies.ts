@@ -1,39 +1,39 @@
 import type {JsonValue} from '../../../record/types.ts';
-import {textOr} from './around.ts';
-import type {Around, Default, Defaults} from './types.ts';
+import {getStringOr} from './around.ts';
+import type {DefaultingContext, FieldDefault, FieldDefaults} from './types.ts';
 
 /** v1beta1 webhooks have more permissive defaults than v1. */
-const byVersion = (stable: JsonValue, beta: JsonValue | undefined) => ({context}: Around): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? beta : stable;
+const defaultByWebhookVersion = (stable: JsonValue, beta: JsonValue | undefined) => ({context}: DefaultingContext): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? beta : stable;
 
-const onlyBeta = (value: JsonValue) => ({context}: Around): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? value : undefined;
+const defaultForBetaWebhooks = (value: JsonValue) => ({context}: DefaultingContext): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? value : undefined;
 
-const webhook: Defaults = {
-	failurePolicy: byVersion('Fail', 'Ignore'),
-	matchPolicy: byVersion('Equivalent', 'Exact'),
+const webhookDefaults: FieldDefaults = {
+	failurePolicy: defaultByWebhookVersion('Fail', 'Ignore'),
+	matchPolicy: defaultByWebhookVersion('Equivalent', 'Exact'),
 	namespaceSelector: {},
 	objectSelector: {},
-	timeoutSeconds: byVersion(10, 30),
-	sideEffects: onlyBeta('Unknown'),
-	admissionReviewVersions: onlyBeta(['v1beta1']),
+	timeoutSeconds: defaultByWebhookVersion(10, 30),
+	sideEffects: defaultForBetaWebhooks('Unknown'),
+	admissionReviewVersions: defaultForBetaWebhooks(['v1beta1']),
 };
 
-const ofType = (type: string, fields: Defaults): Defaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
+const prefixWithWebhookType = (type: string, fields: FieldDefaults): FieldDefaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
 
-const accessGroup = 'rbac.authorization.k8s.io';
+const rbacApiGroup = 'rbac.authorization.k8s.io';
 
-const subjectGroup: Default = ({stored}) => ['User', 'Group'].includes(textOr(stored, 'kind', '')) ? accessGroup : undefined;
+const getDefaultSubjectGroup: FieldDefault = ({stored}) => ['User', 'Group'].includes(getStringOr(stored, 'kind', '')) ? rbacApiGroup : undefined;
 
-const exactCount: Default = ({stored}) => textOr(stored, 'allocationMode', 'ExactCount') === 'ExactCount' ? 1 : undefined;
+const getDefaultDeviceCount: FieldDefault = ({stored}) => getStringOr(stored, 'allocationMode', 'ExactCount') === 'ExactCount' ? 1 : undefined;
 
-const listKind: Default = ({stored}) => `${textOr(stored, 'kind', '')}List`;
+const getDefaultListKind: FieldDefault = ({stored}) => `${getStringOr(stored, 'kind', '')}List`;
 
 /**
  * From `defaults.go` in the `admissionregistration`, `apiextensions`, `apiregistration`, `rbac`, `flowcontrol`,
  * `resource` and `scheduling` packages of Kubernetes 1.37.2.
  */
-export const policyDefaults: Defaults = {
-	...ofType('ValidatingWebhook', webhook),
-	...ofType('MutatingWebhook', {...webhook, reinvocationPolicy: 'Never'}),
+export const policyDefaults: FieldDefaults = {
+	...prefixWithWebhookType('ValidatingWebhook', webhookDefaults),
+	...prefixWithWebhookType('MutatingWebhook', {...webhookDefaults, reinvocationPolicy: 'Never'}),
 	'RuleWithOperations.scope': '*',
 	'NamedRuleWithOperations.scope': '*',
 	'ServiceReference.port': 443,
@@ -44,11 +44,11 @@ export const policyDefaults: Defaults = {
 	'MatchResources.matchPolicy': 'Equivalent',
 	'MatchResources.namespaceSelector': {},
 	'MatchResources.objectSelector': {},
-	'CustomResourceDefinitionNames.listKind': listKind,
-	'CustomResourceDefinitionNames.singular': ({stored}) => textOr(stored, 'kind', '').toLowerCase(),
+	'CustomResourceDefinitionNames.listKind': getDefaultListKind,
+	'CustomResourceDefinitionNames.singular': ({stored}) => getStringOr(stored, 'kind', '').toLowerCase(),
 	'CustomResourceDefinitionSpec.conversion': {strategy: 'None'},
-	'RoleRef.apiGroup': accessGroup,
-	'Subject@rbac.apiGroup': subjectGroup,
+	'RoleRef.apiGroup': rbacApiGroup,
+	'Subject@rbac.apiGroup': getDefaultSubjectGroup,
 	'Secret.type': 'Opaque',
 	'PriorityClass.preemptionPolicy': 'PreemptLowerPriority',
 	'FlowSchemaSpec.matchingPrecedence': 1000,
@@ -60,8 +60,8 @@ export const policyDefaults: Defaults = {
 	'QueuingConfiguration.handSize': 8,
 	'QueuingConfiguration.queueLengthLimit': 50,
 	'ExactDeviceRequest.allocationMode': 'ExactCount',
-	'ExactDeviceRequest.count': exactCount,
+	'ExactDeviceRequest.count': getDefaultDeviceCount,
 	'DeviceSubRequest.allocationMode': 'ExactCount',
-	'DeviceSubRequest.count': exactCount,
+	'DeviceSubRequest.count': getDefaultDeviceCount,
 	'DeviceToleration.operator': 'Equal',
 };

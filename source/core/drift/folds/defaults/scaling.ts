@@ -1,43 +1,43 @@
 import {isList, isMapping} from '../../../record/json-kinds.ts';
 import type {JsonValue} from '../../../record/types.ts';
-import {at, mappingOf, textOr} from './around.ts';
-import type {Around, Defaults} from './types.ts';
+import {getFieldOrNull, toMappingOrEmpty, getStringOr} from './around.ts';
+import type {DefaultingContext, FieldDefaults} from './types.ts';
 
-const perQuarterMinute = (type: string, value: number): JsonValue => ({type, value, periodSeconds: 15});
+const createScalingPolicy = (type: string, value: number): JsonValue => ({type, value, periodSeconds: 15});
 
-const up: JsonValue = {
+const defaultScaleUpRules: JsonValue = {
 	stabilizationWindowSeconds: 0,
 	selectPolicy: 'Max',
-	policies: [perQuarterMinute('Pods', 4), perQuarterMinute('Percent', 100)],
+	policies: [createScalingPolicy('Pods', 4), createScalingPolicy('Percent', 100)],
 };
 
-const down: JsonValue = {selectPolicy: 'Max', policies: [perQuarterMinute('Percent', 100)]};
+const defaultScaleDownRules: JsonValue = {selectPolicy: 'Max', policies: [createScalingPolicy('Percent', 100)]};
 
-const ruleOf = ({path}: Around): JsonValue | undefined => path.includes('scaleUp') ? up : (path.includes('scaleDown') ? down : undefined);
+const getDefaultScalingRules = ({path}: DefaultingContext): JsonValue | undefined => path.includes('scaleUp') ? defaultScaleUpRules : (path.includes('scaleDown') ? defaultScaleDownRules : undefined);
 
-const inRule = (name: string) => (around: Around): JsonValue | undefined => mappingOf(ruleOf(around))[name];
+const defaultFromScalingRules = (name: string) => (defaultContext: DefaultingContext): JsonValue | undefined => toMappingOrEmpty(getDefaultScalingRules(defaultContext))[name];
 
-const noMetrics: JsonValue = [{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 80}}}];
+const defaultHpaMetrics: JsonValue = [{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 80}}}];
 
-const isContainer = ({stored}: Around): boolean => textOr(stored, 'type', '') === 'Container';
+const isContainerLimit = ({stored}: DefaultingContext): boolean => getStringOr(stored, 'type', '') === 'Container';
 
-const firstOf = (...mappings: readonly JsonValue[]): JsonValue => Object.assign({}, ...mappings.filter(isMapping).toReversed()) as JsonValue;
+const mergePreferringFirst = (...mappings: readonly JsonValue[]): JsonValue => Object.assign({}, ...mappings.filter(isMapping).toReversed()) as JsonValue;
 
 /** From `pkg/apis/autoscaling` and `SetDefaults_LimitRangeItem`. Verified on Kubernetes 1.37.2. */
-export const scalingDefaults: Defaults = {
+export const scalingDefaults: FieldDefaults = {
 	'HorizontalPodAutoscalerSpec.minReplicas': 1,
 	'HorizontalPodAutoscalerSpec.metrics'({stored}) {
-		const metrics = at(stored, 'metrics');
-		return isList(metrics) && metrics.length > 0 ? undefined : noMetrics;
+		const metrics = getFieldOrNull(stored, 'metrics');
+		return isList(metrics) && metrics.length > 0 ? undefined : defaultHpaMetrics;
 	},
 	'HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage': 80,
-	'HorizontalPodAutoscalerBehavior.scaleUp': up,
-	'HorizontalPodAutoscalerBehavior.scaleDown': down,
-	'HPAScalingRules.stabilizationWindowSeconds': inRule('stabilizationWindowSeconds'),
+	'HorizontalPodAutoscalerBehavior.scaleUp': defaultScaleUpRules,
+	'HorizontalPodAutoscalerBehavior.scaleDown': defaultScaleDownRules,
+	'HPAScalingRules.stabilizationWindowSeconds': defaultFromScalingRules('stabilizationWindowSeconds'),
 	'HPAScalingRules.selectPolicy': 'Max',
-	'HPAScalingRules.policies': inRule('policies'),
-	'LimitRangeItem.default': around => isContainer(around) ? firstOf(at(around.stored, 'default'), at(around.stored, 'max')) : undefined,
-	'LimitRangeItem.defaultRequest': around => isContainer(around)
-		? firstOf(...['defaultRequest', 'default', 'max', 'min'].map(name => at(around.stored, name)))
+	'HPAScalingRules.policies': defaultFromScalingRules('policies'),
+	'LimitRangeItem.default': defaultContext => isContainerLimit(defaultContext) ? mergePreferringFirst(getFieldOrNull(defaultContext.stored, 'default'), getFieldOrNull(defaultContext.stored, 'max')) : undefined,
+	'LimitRangeItem.defaultRequest': defaultContext => isContainerLimit(defaultContext)
+		? mergePreferringFirst(...['defaultRequest', 'default', 'max', 'min'].map(name => getFieldOrNull(defaultContext.stored, name)))
 		: undefined,
 };

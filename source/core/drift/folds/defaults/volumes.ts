@@ -1,17 +1,17 @@
 import type {JsonValue} from '../../../record/types.ts';
-import {at, textOr} from './around.ts';
-import {isLatest} from './image-tag.ts';
-import type {Around, Defaults} from './types.ts';
+import {getFieldOrNull, getStringOr} from './around.ts';
+import {usesLatestTag} from './image-tag.ts';
+import type {DefaultingContext, FieldDefaults} from './types.ts';
 
-const fileMode = 0o644;
+const defaultFileMode = 0o644;
 
 /** A volume without a source defaults to `emptyDir`. */
-const emptyDirectory = ({stored, live}: Around): JsonValue | undefined => {
-	const names = (holder: Around['stored']): readonly string[] => Object.keys(holder).filter(key => at(holder, key) !== null && key !== 'name');
-	return names(stored).length === 0 && names(live).every(key => key === 'emptyDir') ? {} : undefined;
+const getDefaultEmptyDir = ({stored, live}: DefaultingContext): JsonValue | undefined => {
+	const listSources = (volume: DefaultingContext['stored']): readonly string[] => Object.keys(volume).filter(key => getFieldOrNull(volume, key) !== null && key !== 'name');
+	return listSources(stored).length === 0 && listSources(live).every(key => key === 'emptyDir') ? {} : undefined;
 };
 
-const rados: Defaults = {
+const rbdDefaults: FieldDefaults = {
 	'RBDVolumeSource.pool': 'rbd',
 	'RBDVolumeSource.user': 'admin',
 	'RBDVolumeSource.keyring': '/etc/ceph/keyring',
@@ -21,13 +21,13 @@ const rados: Defaults = {
 };
 
 /** From `defaults.go` and the `+default` markers in `pkg/apis/core/v1` and `storage/v1` of Kubernetes 1.37.2. */
-export const volumeDefaults: Defaults = {
-	...rados,
-	'Volume.emptyDir': emptyDirectory,
-	'ConfigMapVolumeSource.defaultMode': fileMode,
-	'SecretVolumeSource.defaultMode': fileMode,
-	'DownwardAPIVolumeSource.defaultMode': fileMode,
-	'ProjectedVolumeSource.defaultMode': fileMode,
+export const volumeDefaults: FieldDefaults = {
+	...rbdDefaults,
+	'Volume.emptyDir': getDefaultEmptyDir,
+	'ConfigMapVolumeSource.defaultMode': defaultFileMode,
+	'SecretVolumeSource.defaultMode': defaultFileMode,
+	'DownwardAPIVolumeSource.defaultMode': defaultFileMode,
+	'ProjectedVolumeSource.defaultMode': defaultFileMode,
 	'ServiceAccountTokenProjection.expirationSeconds': 3600,
 	'HostPathVolumeSource.type': '',
 	'ISCSIVolumeSource.iscsiInterface': 'default',
@@ -40,10 +40,10 @@ export const volumeDefaults: Defaults = {
 	'ScaleIOVolumeSource.fsType': 'xfs',
 	'ScaleIOPersistentVolumeSource.storageMode': 'ThinProvisioned',
 	'ScaleIOPersistentVolumeSource.fsType': 'xfs',
-	'ImageVolumeSource.pullPolicy': ({stored}) => isLatest(textOr(stored, 'reference', '')) ? 'Always' : 'IfNotPresent',
+	'ImageVolumeSource.pullPolicy': ({stored}) => usesLatestTag(getStringOr(stored, 'reference', '')) ? 'Always' : 'IfNotPresent',
 	'PersistentVolumeClaimSpec.volumeMode': 'Filesystem',
-	'PersistentVolumeClaimSpec.dataSourceRef': ({stored}) => at(stored, 'dataSource') ?? undefined,
-	'PersistentVolumeClaimSpec.dataSource': ({stored}) => at(stored, 'dataSourceRef') ?? undefined,
+	'PersistentVolumeClaimSpec.dataSourceRef': ({stored}) => getFieldOrNull(stored, 'dataSource') ?? undefined,
+	'PersistentVolumeClaimSpec.dataSource': ({stored}) => getFieldOrNull(stored, 'dataSourceRef') ?? undefined,
 	'PersistentVolumeSpec.persistentVolumeReclaimPolicy': 'Retain',
 	'PersistentVolumeSpec.volumeMode': 'Filesystem',
 	'StorageClass.reclaimPolicy': 'Delete',

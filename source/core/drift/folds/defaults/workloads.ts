@@ -1,20 +1,20 @@
 import type {JsonValue} from '../../../record/types.ts';
-import {at, has, mappingOf, textOr} from './around.ts';
-import type {Around, Defaults} from './types.ts';
+import {getFieldOrNull, hasFieldValue, toMappingOrEmpty, getStringOr} from './around.ts';
+import type {DefaultingContext, FieldDefaults} from './types.ts';
 
-const rolling = 'RollingUpdate';
+const rollingUpdateType = 'RollingUpdate';
 
-const whereRolling = (value: JsonValue) => ({stored}: Around): JsonValue | undefined => textOr(stored, 'type', rolling) === rolling ? value : undefined;
+const defaultForRollingUpdate = (value: JsonValue) => ({stored}: DefaultingContext): JsonValue | undefined => getStringOr(stored, 'type', rollingUpdateType) === rollingUpdateType ? value : undefined;
 
-const jobCount = ({stored}: Around): JsonValue | undefined => has(stored, 'parallelism') ? undefined : 1;
+const getDefaultCompletions = ({stored}: DefaultingContext): JsonValue | undefined => hasFieldValue(stored, 'parallelism') ? undefined : 1;
 
 /** From `defaults.go` in `pkg/apis/apps/v1`, `batch/v1` and `core/v1`. Verified on Kubernetes 1.37.2. */
-export const workloadDefaults: Defaults = {
+export const workloadDefaults: FieldDefaults = {
 	'DeploymentSpec.replicas': 1,
 	'DeploymentSpec.progressDeadlineSeconds': 600,
 	'DeploymentSpec.revisionHistoryLimit': 10,
-	'DeploymentStrategy.type': rolling,
-	'DeploymentStrategy.rollingUpdate': whereRolling({maxSurge: '25%', maxUnavailable: '25%'}),
+	'DeploymentStrategy.type': rollingUpdateType,
+	'DeploymentStrategy.rollingUpdate': defaultForRollingUpdate({maxSurge: '25%', maxUnavailable: '25%'}),
 	'RollingUpdateDeployment.maxSurge': '25%',
 	'RollingUpdateDeployment.maxUnavailable': '25%',
 	'StatefulSetSpec.replicas': 1,
@@ -23,24 +23,24 @@ export const workloadDefaults: Defaults = {
 	'StatefulSetSpec.persistentVolumeClaimRetentionPolicy': {whenDeleted: 'Retain', whenScaled: 'Retain'},
 	'StatefulSetPersistentVolumeClaimRetentionPolicy.whenDeleted': 'Retain',
 	'StatefulSetPersistentVolumeClaimRetentionPolicy.whenScaled': 'Retain',
-	'StatefulSetUpdateStrategy.type': rolling,
-	'StatefulSetUpdateStrategy.rollingUpdate': whereRolling({maxUnavailable: 1, partition: 0}),
+	'StatefulSetUpdateStrategy.type': rollingUpdateType,
+	'StatefulSetUpdateStrategy.rollingUpdate': defaultForRollingUpdate({maxUnavailable: 1, partition: 0}),
 	'RollingUpdateStatefulSetStrategy.maxUnavailable': 1,
 	'RollingUpdateStatefulSetStrategy.partition': 0,
 	'DaemonSetSpec.revisionHistoryLimit': 10,
-	'DaemonSetUpdateStrategy.type': rolling,
-	'DaemonSetUpdateStrategy.rollingUpdate': whereRolling({maxSurge: 0, maxUnavailable: 1}),
+	'DaemonSetUpdateStrategy.type': rollingUpdateType,
+	'DaemonSetUpdateStrategy.rollingUpdate': defaultForRollingUpdate({maxSurge: 0, maxUnavailable: 1}),
 	'RollingUpdateDaemonSet.maxSurge': 0,
 	'RollingUpdateDaemonSet.maxUnavailable': 1,
 	'ReplicaSetSpec.replicas': 1,
 	'ReplicationControllerSpec.replicas': 1,
-	'ReplicationControllerSpec.selector': ({stored}) => at(mappingOf(at(mappingOf(at(stored, 'template')), 'metadata')), 'labels') ?? undefined,
-	'JobSpec.completions': jobCount,
+	'ReplicationControllerSpec.selector': ({stored}) => getFieldOrNull(toMappingOrEmpty(getFieldOrNull(toMappingOrEmpty(getFieldOrNull(stored, 'template')), 'metadata')), 'labels') ?? undefined,
+	'JobSpec.completions': getDefaultCompletions,
 	'JobSpec.parallelism': 1,
-	'JobSpec.backoffLimit': ({stored}) => has(stored, 'backoffLimitPerIndex') ? 2_147_483_647 : 6,
+	'JobSpec.backoffLimit': ({stored}) => hasFieldValue(stored, 'backoffLimitPerIndex') ? 2_147_483_647 : 6,
 	'JobSpec.completionMode': 'NonIndexed',
 	'JobSpec.manualSelector': false,
-	'JobSpec.podReplacementPolicy': ({stored}) => has(stored, 'podFailurePolicy') ? 'Failed' : 'TerminatingOrFailed',
+	'JobSpec.podReplacementPolicy': ({stored}) => hasFieldValue(stored, 'podFailurePolicy') ? 'Failed' : 'TerminatingOrFailed',
 	'JobSpec.suspend': false,
 	'PodFailurePolicyOnPodConditionsPattern.status': 'True',
 	'CronJobSpec.concurrencyPolicy': 'Allow',

@@ -1,19 +1,19 @@
-import {quantityOf} from '../../../quantity/quantity.ts';
+import {parseQuantity} from '../../../quantity/quantity.ts';
 import {isList, isMapping} from '../../../record/json-kinds.ts';
 import type {JsonValue} from '../../../record/types.ts';
-import {fieldShape} from './place-of.ts';
-import type {FieldShape, ValueShape} from './types.ts';
+import {getFieldSchema} from './place-of.ts';
+import type {FieldSchema, ValueSchema} from './types.ts';
 
-const zeros: ReadonlySet<JsonValue> = new Set(['', 0, false]);
+const scalarZeroValues: ReadonlySet<JsonValue> = new Set(['', 0, false]);
 
-const isZero = (shape: ValueShape, value: JsonValue): boolean => {
+const isGoZeroValue = (shape: ValueSchema, value: JsonValue): boolean => {
 	switch (shape.form) {
 		case 'scalar': {
-			return zeros.has(value);
+			return scalarZeroValues.has(value);
 		}
 
 		case 'quantity': {
-			return quantityOf(value) === 0n;
+			return parseQuantity(value) === 0n;
 		}
 
 		case 'intOrString': {
@@ -33,7 +33,7 @@ const isZero = (shape: ValueShape, value: JsonValue): boolean => {
 		}
 
 		case 'struct': {
-			return isMapping(value) && Object.entries(value).every(([name, inner]) => isLeftOut(fieldShape(shape.type, name), inner));
+			return isMapping(value) && Object.entries(value).every(([name, inner]) => isEquivalentToOmitted(getFieldSchema(shape.type, name), inner));
 		}
 	}
 };
@@ -44,4 +44,4 @@ const isZero = (shape: ValueShape, value: JsonValue): boolean => {
  *
  * Pointer fields keep the distinction: an empty selector matches everything, while an omitted one matches nothing.
  */
-export const isLeftOut = (shape: FieldShape, value: JsonValue): boolean => value === null || (!shape.pointer && isZero(shape.value, value));
+export const isEquivalentToOmitted = (shape: FieldSchema, value: JsonValue): boolean => value === null || (!shape.pointer && isGoZeroValue(shape.value, value));

@@ -20,15 +20,15 @@ const kindsByGroup: Readonly<Record<string, string>> = {
 };
 
 /** Kinds whose Go type name collides with a type used in the Pod spec. */
-const renamed: Readonly<Record<string, string>> = {'resource.k8s.io/ResourceClaim': 'ResourceClaim@resource'};
+const goTypeOverrides: Readonly<Record<string, string>> = {'resource.k8s.io/ResourceClaim': 'ResourceClaim@resource'};
 
-const rootTypes: ReadonlyMap<string, string> = new Map(Object.entries(kindsByGroup).flatMap(([group, kinds]) => kinds.split(' ').map(kind => {
+const goTypesByKind: ReadonlyMap<string, string> = new Map(Object.entries(kindsByGroup).flatMap(([group, kinds]) => kinds.split(' ').map(kind => {
 	const key = `${group}/${kind}`;
-	return [key, renamed[key] ?? kind] as const;
+	return [key, goTypeOverrides[key] ?? kind] as const;
 })));
 
 /** Whether the schema tables were generated from this API version. Older versions may have other fields. */
-export const isTabled = (apiVersion: string): boolean => apiVersion.replace(/^.*\//v, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
+export const isSchemaVersion = (apiVersion: string): boolean => apiVersion.replace(/^.*\//v, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
 
 /** Returns the Go type of a kind in any version, or null for custom resources and kinds that charts do not use. */
-export const rootTypeOf = (group: string, kind: string): string | null => rootTypes.get(`${group}/${kind}`) ?? null;
+export const findGoType = (group: string, kind: string): string | null => goTypesByKind.get(`${group}/${kind}`) ?? null;

@@ -1,38 +1,38 @@
-import {rootTypeOf} from './kinds.ts';
+import {findGoType} from './kinds.ts';
 import {otherFields} from './other-fields.ts';
 import {podFields} from './pod-fields.ts';
-import {plainField, readShapes, type TypeShape} from './read-shapes.ts';
-import type {FieldShape, Place, ValueShape} from './types.ts';
+import {scalarPointerField, readShapes, type GoTypeSchema} from './read-shapes.ts';
+import type {FieldSchema, SchemaNode, ValueSchema} from './types.ts';
 
-let tables: ReadonlyMap<string, TypeShape> | null = null;
+let cachedSchemas: ReadonlyMap<string, GoTypeSchema> | null = null;
 
 /** Parses the schema tables on first use, because many commands never need them. */
-const shapes = (): ReadonlyMap<string, TypeShape> => {
-	tables ??= new Map([...readShapes(podFields), ...readShapes(otherFields)]);
-	return tables;
+const loadSchemas = (): ReadonlyMap<string, GoTypeSchema> => {
+	cachedSchemas ??= new Map([...readShapes(podFields), ...readShapes(otherFields)]);
+	return cachedSchemas;
 };
 
-export const hasField = (type: string, name: string): boolean => shapes().get(type)?.has(name) ?? false;
+export const hasSchemaField = (type: string, name: string): boolean => loadSchemas().get(type)?.has(name) ?? false;
 
 /** Unknown fields are treated as pointers to a scalar. */
-export const fieldShape = (type: string, name: string): FieldShape => shapes().get(type)?.get(name) ?? plainField;
+export const getFieldSchema = (type: string, name: string): FieldSchema => loadSchemas().get(type)?.get(name) ?? scalarPointerField;
 
-const given = (value: ValueShape): FieldShape => ({pointer: false, value});
+const toNonPointerField = (value: ValueSchema): FieldSchema => ({pointer: false, value});
 
 /** Returns null below scalars and free-form values, whose children have no schema. */
-export const placeBelow = (place: Place, step: string): Place | null => {
-	const {value} = place.shape;
+export const findChildSchemaNode = (node: SchemaNode, segment: string): SchemaNode | null => {
+	const {value} = node.shape;
 	switch (value.form) {
 		case 'struct': {
-			return {part: 'field', type: value.type, field: step, shape: fieldShape(value.type, step)};
+			return {part: 'field', type: value.type, field: segment, shape: getFieldSchema(value.type, segment)};
 		}
 
 		case 'list': {
-			return step === '[]' ? {...place, part: 'item', shape: given(value.of)} : null;
+			return segment === '[]' ? {...node, part: 'item', shape: toNonPointerField(value.of)} : null;
 		}
 
 		case 'map': {
-			return {...place, part: 'entry', shape: given(value.of)};
+			return {...node, part: 'entry', shape: toNonPointerField(value.of)};
 		}
 
 		default: {
@@ -42,26 +42,26 @@ export const placeBelow = (place: Place, step: string): Place | null => {
 };
 
 /** A placeholder Go type for custom resources, of which only `metadata` has a known schema. */
-const customRoot = 'CustomResource';
+const customResourceGoType = 'CustomResource';
 
-const metadataOf = (type: string): Place => ({part: 'field', type, field: 'metadata', shape: {pointer: false, value: {form: 'struct', type: 'ObjectMeta'}}});
+const createMetadataNode = (type: string): SchemaNode => ({part: 'field', type, field: 'metadata', shape: {pointer: false, value: {form: 'struct', type: 'ObjectMeta'}}});
 
 /**
  * Looks up a path in the Go types of a kind. `[]` in the path stands for any list item.
  *
  * Returns null for the root, inside free-form values, and for custom resource fields outside `metadata`.
  */
-export const placeOf = (group: string, kind: string, steps: readonly string[]): Place | null => {
-	const [first, ...rest] = steps;
-	const root = rootTypeOf(group, kind);
+export const findSchemaNode = (group: string, kind: string, segments: readonly string[]): SchemaNode | null => {
+	const [first, ...rest] = segments;
+	const root = findGoType(group, kind);
 	if (first === undefined || (root === null && first !== 'metadata')) {
 		return null;
 	}
 
-	let place: Place | null = first === 'metadata' ? metadataOf(root ?? customRoot) : {part: 'field', type: root!, field: first, shape: fieldShape(root!, first)};
-	for (const step of rest) {
-		place = place === null ? null : placeBelow(place, step);
+	let node: SchemaNode | null = first === 'metadata' ? createMetadataNode(root ?? customResourceGoType) : {part: 'field', type: root!, field: first, shape: getFieldSchema(root!, first)};
+	for (const segment of rest) {
+		node = node === null ? null : findChildSchemaNode(node, segment);
 	}
 
-	return place;
+	return node;
 };

@@ -1,17 +1,17 @@
-import type {FieldShape, ValueShape} from './types.ts';
+import type {FieldSchema, ValueSchema} from './types.ts';
 
-export type TypeShape = ReadonlyMap<string, FieldShape>;
+export type GoTypeSchema = ReadonlyMap<string, FieldSchema>;
 
-const scalar: ValueShape = {form: 'scalar'};
+const scalarSchema: ValueSchema = {form: 'scalar'};
 
-export const plainField: FieldShape = {pointer: true, value: scalar};
+export const scalarPointerField: FieldSchema = {pointer: true, value: scalarSchema};
 
-const namePattern = /^[^*.:\[\{~]+/v;
+const fieldNamePattern = /^[^*.:\[\{~]+/v;
 
-const valueOf = (text: string): ValueShape => {
+const parseValueSchema = (text: string): ValueSchema => {
 	switch (text) {
 		case '': {
-			return scalar;
+			return scalarSchema;
 		}
 
 		case ':quantity': {
@@ -32,12 +32,12 @@ const valueOf = (text: string): ValueShape => {
 	}
 };
 
-const shapeOf = (pointer: boolean, rest: string): FieldShape => rest.startsWith('[]') || rest.startsWith('{}') ? {pointer, value: {form: rest.startsWith('[]') ? 'list' : 'map', of: valueOf(rest.slice(2))}} : {pointer, value: rest === '~' ? scalar : valueOf(rest.startsWith('.') ? rest.slice(1) : rest)};
+const parseFieldSchema = (pointer: boolean, rest: string): FieldSchema => rest.startsWith('[]') || rest.startsWith('{}') ? {pointer, value: {form: rest.startsWith('[]') ? 'list' : 'map', of: parseValueSchema(rest.slice(2))}} : {pointer, value: rest === '~' ? scalarSchema : parseValueSchema(rest.startsWith('.') ? rest.slice(1) : rest)};
 
-const fieldOf = (token: string): readonly [string, FieldShape] => {
-	const [name] = namePattern.exec(token)!;
+const parseFieldToken = (token: string): readonly [string, FieldSchema] => {
+	const [name] = fieldNamePattern.exec(token)!;
 	const rest = token.slice(name.length);
-	return [name, rest.startsWith('*') ? shapeOf(true, rest.slice(1)) : shapeOf(false, rest)];
+	return [name, rest.startsWith('*') ? parseFieldSchema(true, rest.slice(1)) : parseFieldSchema(false, rest)];
 };
 
 /**
@@ -49,7 +49,7 @@ const fieldOf = (token: string): readonly [string, FieldShape] => {
  * - `name[]Type`, `name{}Type`: a list or map, of scalars if the type is omitted
  * - a `:quantity`, `:intOrString` or `:bytes` suffix: a scalar with a special encoding
  */
-export const readShapes = (table: string): ReadonlyMap<string, TypeShape> => new Map(table.trim().split('\n').map(line => {
+export const readShapes = (table: string): ReadonlyMap<string, GoTypeSchema> => new Map(table.trim().split('\n').map(line => {
 	const [type, ...fields] = line.split(' ');
-	return [type!, new Map(fields.map(fieldOf))] as const;
+	return [type!, new Map(fields.map(parseFieldToken))] as const;
 }));

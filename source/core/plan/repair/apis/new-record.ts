@@ -1,11 +1,11 @@
-import type {LedgerRecord} from '../../../ledger/types.ts';
+import type {ReleaseRecord} from '../../../ledger/types.ts';
 import type {StoredRecord} from '../../../object/stored-object.ts';
 import {rewriteRecord} from '../../../record/rewrite-record.ts';
 import type {RecordPatch} from '../../types.ts';
-import {recordNameIn} from '../../writes/record-address.ts';
-import {changesIn} from '../../writes/record-patch.ts';
+import {getPatchRecordName} from '../../writes/record-address.ts';
+import {splitRecordChanges} from '../../writes/record-patch.ts';
 
-type NewRecord =
+type NewRecordResult =
 	| {readonly ok: true; readonly record: StoredRecord}
 	/** The payload would be `bytes` long, which exceeds the API server's size limit. */
 	| {readonly ok: false; readonly bytes: number};
@@ -16,8 +16,8 @@ type NewRecord =
  * `now` because Helm displays it as the revision's time. Unknown keys, number formatting and other timestamps are
  * preserved.
  */
-export const newRecord = ({object, decoded}: LedgerRecord, patch: RecordPatch, now: number): NewRecord => {
-	const {body, labels} = changesIn(patch);
+export const buildRevisionRecord = ({object, decoded}: ReleaseRecord, patch: RecordPatch, now: number): NewRecordResult => {
+	const {body, labels} = splitRecordChanges(patch);
 	const seconds = String(Math.floor(now / 1000));
 	const rewritten = rewriteRecord({object, json: decoded?.release?.json ?? ''}, {
 		body: [...body, {path: ['info', 'last_deployed'], value: new Date(now).toISOString()}],
@@ -27,8 +27,8 @@ export const newRecord = ({object, decoded}: LedgerRecord, patch: RecordPatch, n
 		return rewritten;
 	}
 
-	const name = recordNameIn(patch);
-	const made = {
+	const name = getPatchRecordName(patch);
+	const storedObject = {
 		...object,
 		name,
 		uid: null,
@@ -39,11 +39,11 @@ export const newRecord = ({object, decoded}: LedgerRecord, patch: RecordPatch, n
 		writers: [],
 		origin: null,
 	};
-	const {kind, namespace, type} = made;
+	const {kind, namespace, type} = storedObject;
 	return {
 		ok: true,
 		record: {
-			object: made,
+			object: storedObject,
 			payload: rewritten.payload,
 			raw: JSON.stringify({
 				apiVersion: 'v1',

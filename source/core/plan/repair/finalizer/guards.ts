@@ -1,5 +1,5 @@
 /** What well-known finalizers are responsible for, by name prefix, according to each project's documentation. */
-const guards: ReadonlyArray<readonly [start: string, what: string]> = [
+const knownFinalizerPurposes: ReadonlyArray<readonly [start: string, what: string]> = [
 	['external-provisioner.volume.kubernetes.io/', 'the storage volume behind the PVC, which would be left behind and still incur costs'],
 	['external-attacher/', 'detaching a volume, which could otherwise stay attached to its node'],
 	['snapshot.storage.kubernetes.io/', 'a volume snapshot or its source volume'],
@@ -21,5 +21,5 @@ const guards: ReadonlyArray<readonly [start: string, what: string]> = [
 ];
 
 /** For an unknown finalizer, names its domain instead. */
-export const guardOf = (finalizer: string): string => guards.find(([start]) => finalizer.startsWith(start))?.[1]
+export const describeFinalizerPurpose = (finalizer: string): string => knownFinalizerPurposes.find(([prefix]) => finalizer.startsWith(prefix))?.[1]
 	?? `unknown cleanup by its controller (${finalizer.split('/')[0]}), often of external resources, which would be left behind`;

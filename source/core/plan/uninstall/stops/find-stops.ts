@@ -1,43 +1,43 @@
-import {helmUnfit, lockNotStale, ownedElsewhere, uninstallMayRun} from '../../stops/others.ts';
-import {recordElsewhere} from '../../stops/records.ts';
-import type {Stop} from '../../stops/stop.ts';
+import {checkHelmSupported, checkActiveLock, checkManagedByOtherTool, checkUninstallInProgress} from '../../stops/others.ts';
+import {checkMisplacedRecords} from '../../stops/records.ts';
+import type {Blocker} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';
 import type {UninstallFacts} from '../facts.ts';
-import {mayHang} from './finalizers.ts';
-import {hookFailedBefore, hookObjects} from './hooks.ts';
-import {kindNotServed, manifestUnreadable} from './manifest.ts';
-import {stillNeeded} from './needed.ts';
-import {claimsMade, deletesForeign, losesData, unread} from './objects.ts';
-import {alreadyUninstalled, badName, helm3DropsApplyMethod, helmDropsSequence, newestUnreadable, withoutInfo} from './records.ts';
-import {homeLeaving, rightsMissing} from './rights.ts';
+import {checkUnhandledFinalizers} from './finalizers.ts';
+import {checkFailedUninstallHooks, checkLeftoverUninstallHooks} from './hooks.ts';
+import {checkUninstallKinds, checkUninstallManifests} from './manifest.ts';
+import {checkDependentReleases} from './needed.ts';
+import {checkStatefulSetPvcs, checkUnownedUninstallDeletions, checkUninstallDataLoss, checkUninstallResourcesReadable} from './objects.ts';
+import {checkAlreadyUninstalled, checkUninstallArguments, checkUninstallApplyMethodLoss, checkUninstallSequencing, checkUninstallRecordReadable, checkUninstallRecordInfo} from './records.ts';
+import {checkTerminatingNamespace, checkUninstallPermissions} from './rights.ts';
 
-type FindStops = (facts: UninstallFacts, objects: readonly PlannedObject[]) => readonly Stop[];
+type UninstallCheck = (facts: UninstallFacts, objects: readonly PlannedObject[]) => readonly Blocker[];
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
-const all: readonly FindStops[] = [
-	badName,
-	newestUnreadable,
-	recordElsewhere,
-	withoutInfo,
-	alreadyUninstalled,
-	lockNotStale,
-	uninstallMayRun,
-	ownedElsewhere,
-	stillNeeded,
-	kindNotServed,
-	manifestUnreadable,
-	deletesForeign,
-	rightsMissing,
-	losesData,
-	claimsMade,
-	mayHang,
-	homeLeaving,
-	hookFailedBefore,
-	hookObjects,
-	unread,
-	helm3DropsApplyMethod,
-	helmDropsSequence,
-	helmUnfit,
+const uninstallChecks: readonly UninstallCheck[] = [
+	checkUninstallArguments,
+	checkUninstallRecordReadable,
+	checkMisplacedRecords,
+	checkUninstallRecordInfo,
+	checkAlreadyUninstalled,
+	checkActiveLock,
+	checkUninstallInProgress,
+	checkManagedByOtherTool,
+	checkDependentReleases,
+	checkUninstallKinds,
+	checkUninstallManifests,
+	checkUnownedUninstallDeletions,
+	checkUninstallPermissions,
+	checkUninstallDataLoss,
+	checkStatefulSetPvcs,
+	checkUnhandledFinalizers,
+	checkTerminatingNamespace,
+	checkFailedUninstallHooks,
+	checkLeftoverUninstallHooks,
+	checkUninstallResourcesReadable,
+	checkUninstallApplyMethodLoss,
+	checkUninstallSequencing,
+	checkHelmSupported,
 ];
 
-export const uninstallStops: FindStops = (facts, objects) => all.flatMap(find => find(facts, objects));
+export const findUninstallBlockers: UninstallCheck = (facts, objects) => uninstallChecks.flatMap(check => check(facts, objects));

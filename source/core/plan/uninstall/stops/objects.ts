@@ -1,17 +1,17 @@
-import {joinAnd} from '../../../ledger/words.ts';
-import {groupOf} from '../../../manifest/address.ts';
-import {counted} from '../../../text/plural.ts';
-import type {Stop} from '../../stops/stop.ts';
+import {joinWithAnd} from '../../../ledger/words.ts';
+import {getApiGroup} from '../../../manifest/address.ts';
+import {formatCount} from '../../../text/plural.ts';
+import type {Blocker} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';
-import {leavesForeign, type UninstallFacts} from '../facts.ts';
+import {skipsUnownedResources, type UninstallFacts} from '../facts.ts';
 
-const keepIt = 'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; an uninstall ignores the live annotation.';
+const storedKeepPolicyHint = 'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; an uninstall ignores the live annotation.';
 
-const going = (objects: readonly PlannedObject[]): readonly PlannedObject[] => objects.filter(({change}) => change === 'delete');
+const selectDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] => objects.filter(({change}) => change === 'delete');
 
-const kindOf = ({apiVersion, kind}: PlannedObject): string => `${groupOf(apiVersion)}/${kind}`;
+const getGroupKind = ({apiVersion, kind}: PlannedObject): string => `${getApiGroup(apiVersion)}/${kind}`;
 
-const volumeWords = ({volumes}: UninstallFacts, address: string): string => {
+const describeVolumeImpact = ({volumes}: UninstallFacts, address: string): string => {
 	const volume = volumes.get(address);
 	if (volume?.known !== true) {
 		return 'its volume could not be read, so the data may be lost';
@@ -37,36 +37,36 @@ const volumeWords = ({volumes}: UninstallFacts, address: string): string => {
 	}
 };
 
-const kindWords = ({ofKinds}: UninstallFacts, address: string): string => {
-	const count = ofKinds.get(address);
+const describeCrdImpact = ({ofKinds: customResourceCounts}: UninstallFacts, address: string): string => {
+	const count = customResourceCounts.get(address);
 	return count?.known === true
-		? (count.value === 0 ? 'it currently has no custom resources' : `its ${counted(count.value, 'custom resource')} ${count.value === 1 ? 'is' : 'are'} deleted too, across all namespaces`)
+		? (count.value === 0 ? 'it currently has no custom resources' : `its ${formatCount(count.value, 'custom resource')} ${count.value === 1 ? 'is' : 'are'} deleted too, across all namespaces`)
 		: 'all of its custom resources are deleted too, in every namespace';
 };
 
-const namespaceWords = ({releasesIn, cluster}: UninstallFacts, address: string): string => {
+const describeNamespaceImpact = ({releasesIn, cluster}: UninstallFacts, address: string): string => {
 	const name = address.split('/').at(-1)!;
 	const others = releasesIn.get(name) ?? [];
-	return `everything in it is deleted too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinAnd(others)}`}${name === cluster.namespace ? ', along with the records of this release' : ''}`;
+	return `everything in it is deleted too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinWithAnd(others)}`}${name === cluster.namespace ? ', along with the records of this release' : ''}`;
 };
 
 /**
  * Helm deletes the PVCs, namespaces and CRDs in the manifest along with their contents (verified on Helm 3.22.0 and
  * 4.3.1). Each kind must be acknowledged separately.
  */
-export const losesData = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => going(objects).flatMap((object): Stop[] => {
+export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => selectDeletedResources(objects).flatMap((object): Blocker[] => {
 	const {address} = object;
-	switch (kindOf(object)) {
+	switch (getGroupKind(object)) {
 		case '/PersistentVolumeClaim': {
-			return [{code: 'loses-claim', message: `Helm will delete this PersistentVolumeClaim: ${volumeWords(facts, address)}. ${keepIt}`, object: address}];
+			return [{code: 'loses-claim', message: `Helm will delete this PersistentVolumeClaim: ${describeVolumeImpact(facts, address)}. ${storedKeepPolicyHint}`, object: address}];
 		}
 
 		case '/Namespace': {
-			return [{code: 'loses-namespace', message: `Helm will delete this namespace: ${namespaceWords(facts, address)}. ${keepIt}`, object: address}];
+			return [{code: 'loses-namespace', message: `Helm will delete this namespace: ${describeNamespaceImpact(facts, address)}. ${storedKeepPolicyHint}`, object: address}];
 		}
 
 		case 'apiextensions.k8s.io/CustomResourceDefinition': {
-			return [{code: 'loses-kind', message: `Helm will delete this CRD: ${kindWords(facts, address)}. ${keepIt}`, object: address}];
+			return [{code: 'loses-kind', message: `Helm will delete this CRD: ${describeCrdImpact(facts, address)}. ${storedKeepPolicyHint}`, object: address}];
 		}
 
 		default: {
@@ -76,33 +76,33 @@ export const losesData = (facts: UninstallFacts, objects: readonly PlannedObject
 });
 
 /** PVCs from volumeClaimTemplates are retained unless the StatefulSet's retention policy deletes them. */
-export const claimsMade = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => {
-	const gone = new Set(going(objects).map(({address}) => address));
-	return facts.madeClaims.known
-		? facts.madeClaims.value.filter(({deleted, maker}) => deleted && gone.has(maker)).map(({address, maker}) => ({
+export const checkStatefulSetPvcs = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => {
+	const deletedAddresses = new Set(selectDeletedResources(objects).map(({address}) => address));
+	return facts.statefulSetPvcs.known
+		? facts.statefulSetPvcs.value.filter(({deleted, statefulSet}) => deleted && deletedAddresses.has(statefulSet)).map(({address, statefulSet}) => ({
 			code: 'loses-claim',
-			message: `Deleting ${maker} also deletes this PVC (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ${volumeWords(facts, address)}.`,
+			message: `Deleting ${statefulSet} also deletes this PVC (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ${describeVolumeImpact(facts, address)}.`,
 			object: address,
 		}))
 		: [];
 };
 
 /** Before 4.3, Helm deletes by name without checking ownership (verified on 3.22.0 and 4.3.1). */
-export const deletesForeign = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => leavesForeign(facts)
+export const checkUnownedUninstallDeletions = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => skipsUnownedResources(facts)
 	? []
-	: going(objects).filter(({live, owner}) => live !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`).map(({address, owner}): Stop => owner === null
-		? {code: 'deletes-unmarked', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it has no ownership metadata: it was recreated outside Helm or never managed by it. ${keepIt}`, object: address}
-		: {code: 'deletes-foreign', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it now belongs to release ${owner}. Helm 4.3 and later leave it. ${keepIt}`, object: address});
+	: selectDeletedResources(objects).filter(({live, owner}) => live !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`).map(({address, owner}): Blocker => owner === null
+		? {code: 'deletes-unmarked', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it has no ownership metadata: it was recreated outside Helm or never managed by it. ${storedKeepPolicyHint}`, object: address}
+		: {code: 'deletes-foreign', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it now belongs to release ${owner}. Helm 4.3 and later leave it. ${storedKeepPolicyHint}`, object: address});
 
 /** Helm 4.3 reads each resource first and skips those it cannot read. Older versions delete by name. */
-export const unread = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => facts.world === 'folder'
+export const checkUninstallResourcesReadable = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => facts.backend === 'folder'
 	? []
-	: going(objects).flatMap(({address}): Stop[] => {
+	: selectDeletedResources(objects).flatMap(({address}): Blocker[] => {
 		const found = facts.live.get(address);
 		if (found === undefined || found.known) {
 			return [];
 		}
 
-		const then = leavesForeign(facts) ? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.' : 'Helm deletes it by name regardless of its owner.';
-		return [{code: 'object-unread', message: `${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ${then}`, object: address}];
+		const impact = skipsUnownedResources(facts) ? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.' : 'Helm deletes it by name regardless of its owner.';
+		return [{code: 'object-unread', message: `${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ${impact}`, object: address}];
 	});

@@ -1,16 +1,16 @@
-import {newestOf} from '../../facts.ts';
-import type {Stop} from '../../stops/stop.ts';
-import {takenLast, whyNoUninstall, type UninstallFacts} from '../facts.ts';
+import {findNewestRecord} from '../../facts.ts';
+import type {Blocker} from '../../stops/stop.ts';
+import {getRevisionToUninstall, validateUninstallArguments, type UninstallFacts} from '../facts.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
-export const badName = (facts: UninstallFacts): readonly Stop[] => {
-	const why = whyNoUninstall(facts);
-	return why === null ? [] : [{code: 'bad-name', message: `Cannot build a safe Helm command: ${why}.`, object: facts.history.release.name}];
+export const checkUninstallArguments = (facts: UninstallFacts): readonly Blocker[] => {
+	const validationError = validateUninstallArguments(facts);
+	return validationError === null ? [] : [{code: 'bad-name', message: `Cannot build a safe Helm command: ${validationError}.`, object: facts.history.release.name}];
 };
 
 /** If Helm cannot decode the latest record, it leaves that record and any resources that only that revision created. */
-export const newestUnreadable = ({history}: UninstallFacts): readonly Stop[] => {
-	const newest = newestOf(history);
+export const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Blocker[] => {
+	const newest = findNewestRecord(history);
 	if (newest === null) {
 		return [{code: 'target-missing', message: `${history.release.name} has no Helm 3 or Helm 4 release records, so there is nothing to uninstall.`, object: null}];
 	}
@@ -33,8 +33,8 @@ export const newestUnreadable = ({history}: UninstallFacts): readonly Stop[] => 
 };
 
 /** Helm 3.22.0 and 4.3.1 panic on a record without `info`. */
-export const withoutInfo = (facts: UninstallFacts): readonly Stop[] => {
-	const last = takenLast(facts);
+export const checkUninstallRecordInfo = (facts: UninstallFacts): readonly Blocker[] => {
+	const last = getRevisionToUninstall(facts);
 	return last?.record.decoded?.release?.hasInfo === false
 		? [{code: 'record-without-info', message: `The release record of revision ${last.revision} has no "info" field, which crashes Helm.`, object: last.record.object.name}]
 		: [];
@@ -44,7 +44,7 @@ export const withoutInfo = (facts: UninstallFacts): readonly Stop[] => {
  * A second uninstall with `--keep-history` fails with `the release named "X" is already deleted` (verified on Helm
  * 3.22.0 and 4.3.1).
  */
-export const alreadyUninstalled = (facts: UninstallFacts): readonly Stop[] => takenLast(facts)?.status === 'uninstalled' && facts.keepHistory
+export const checkAlreadyUninstalled = (facts: UninstallFacts): readonly Blocker[] => getRevisionToUninstall(facts)?.status === 'uninstalled' && facts.keepHistory
 	? [{code: 'already-uninstalled', message: 'The release is already uninstalled. Omit --keep-history to delete its remaining records.', object: null}]
 	: [];
 
@@ -52,17 +52,17 @@ export const alreadyUninstalled = (facts: UninstallFacts): readonly Stop[] => ta
  * Helm 3 drops `apply_method` from every record it rewrites, which matters only with `--keep-history` (verified with
  * 3.22.0 on records from 4.3.1).
  */
-export const helm3DropsApplyMethod = (facts: UninstallFacts): readonly Stop[] => {
+export const checkUninstallApplyMethodLoss = (facts: UninstallFacts): readonly Blocker[] => {
 	const {helm, history: {revisions}, keepHistory} = facts;
-	const marked = [takenLast(facts), ...revisions.filter(({status}) => status === 'deployed')].find(revision => revision !== null && revision.applyMethod !== null);
-	return keepHistory && helm?.major === 3 && marked
-		? [{code: 'helm3-drops-apply-method', message: `Helm 4 wrote revision ${marked.revision} (apply_method ${marked.applyMethod}). Helm ${helm.version} would permanently drop that field from the kept record. Use Helm 4 if you can.`, object: null}]
+	const helm4Revision = [getRevisionToUninstall(facts), ...revisions.filter(({status}) => status === 'deployed')].find(revision => revision !== null && revision.applyMethod !== null);
+	return keepHistory && helm?.major === 3 && helm4Revision
+		? [{code: 'helm3-drops-apply-method', message: `Helm 4 wrote revision ${helm4Revision.revision} (apply_method ${helm4Revision.applyMethod}). Helm ${helm.version} would permanently drop that field from the kept record. Use Helm 4 if you can.`, object: null}]
 		: [];
 };
 
 /**
  * No released Helm version deletes resources in HIP-0025 order, so dependencies may be deleted before their dependents.
  */
-export const helmDropsSequence = (facts: UninstallFacts): readonly Stop[] => takenLast(facts)?.record.decoded?.release?.sequenced === true
-	? [{code: 'helm-drops-sequence', message: `Revision ${takenLast(facts)!.revision} was applied with resource sequencing by an unreleased Helm build. This Helm version deletes by kind and ignores dependencies.`, object: null}]
+export const checkUninstallSequencing = (facts: UninstallFacts): readonly Blocker[] => getRevisionToUninstall(facts)?.record.decoded?.release?.sequenced === true
+	? [{code: 'helm-drops-sequence', message: `Revision ${getRevisionToUninstall(facts)!.revision} was applied with resource sequencing by an unreleased Helm build. This Helm version deletes by kind and ignores dependencies.`, object: null}]
 	: [];

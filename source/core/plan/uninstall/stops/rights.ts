@@ -1,12 +1,12 @@
-import {recordResource} from '../../../object/record-resource.ts';
-import type {Stop} from '../../stops/stop.ts';
+import {getStorageResource} from '../../../object/record-resource.ts';
+import type {Blocker} from '../../stops/stop.ts';
 import type {PlannedObject} from '../../types.ts';
 import type {UninstallFacts} from '../facts.ts';
-import {runningHooks} from '../hooks.ts';
+import {listUninstallHooks} from '../hooks.ts';
 
-const onRecords = (facts: UninstallFacts): readonly Stop[] => {
+const checkUninstallRecordPermissions = (facts: UninstallFacts): readonly Blocker[] => {
 	const isDenied = (verb: string): boolean => facts.denied.some(denied => denied.address === null && denied.verb === verb);
-	const resource = recordResource(facts.history.release.driver);
+	const resource = getStorageResource(facts.history.release.driver);
 	const {namespace} = facts.cluster;
 	return [
 		...!facts.keepHistory && isDenied('delete') ? [{code: 'may-not-write' as const, message: `You lack permission to delete ${resource} in ${namespace}. Helm would delete all resources, then fail and leave the release records behind.`, object: null}] : [],
@@ -18,20 +18,20 @@ const onRecords = (facts: UninstallFacts): readonly Stop[] => {
  * Reports permissions that are known to be missing. Helm would delete the other resources and then fail with `failed to
  * delete release` (verified on Helm 3.22.0 and 4.3.1).
  */
-export const rightsMissing = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Stop[] => {
+export const checkUninstallPermissions = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => {
 	const isDenied = (address: string, verb: string): boolean => facts.denied.some(denied => denied.address === address && denied.verb === verb);
-	const ofObjects = new Set(objects.map(({address}) => address));
+	const manifestAddresses = new Set(objects.map(({address}) => address));
 	return [
-		...onRecords(facts),
-		...objects.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete')).map(({address}): Stop => ({code: 'may-not-write', message: 'You lack permission to delete this resource. Helm would delete the others, report only "failed to delete release" and leave the release uninstalling.', object: address})),
-		...facts.denied.filter(({address, verb}) => address !== null && verb === 'create' && !ofObjects.has(address)).map(({address}): Stop => ({code: 'may-not-write', message: 'You lack permission to create this hook resource, so the uninstall would fail. Use --no-hooks to skip hooks.', object: address})),
+		...checkUninstallRecordPermissions(facts),
+		...objects.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete')).map(({address}): Blocker => ({code: 'may-not-write', message: 'You lack permission to delete this resource. Helm would delete the others, report only "failed to delete release" and leave the release uninstalling.', object: address})),
+		...facts.denied.filter(({address, verb}) => address !== null && verb === 'create' && !manifestAddresses.has(address)).map(({address}): Blocker => ({code: 'may-not-write', message: 'You lack permission to create this hook resource, so the uninstall would fail. Use --no-hooks to skip hooks.', object: address})),
 	];
 };
 
 /** Hooks cannot be created in a terminating namespace, which fails the uninstall. */
-export const homeLeaving = (facts: UninstallFacts): readonly Stop[] => {
-	const leaving = facts.home.known ? facts.home.value?.leaving ?? null : null;
-	return leaving !== null && runningHooks(facts).length > 0
-		? [{code: 'namespace-leaving', message: `Namespace ${facts.cluster.namespace} has been terminating since ${leaving.since}, so Helm cannot create the uninstall hooks and would fail. Use --no-hooks to skip them.`, object: `Namespace/${facts.cluster.namespace}`}]
+export const checkTerminatingNamespace = (facts: UninstallFacts): readonly Blocker[] => {
+	const deletion = facts.home.known ? facts.home.value?.deletion ?? null : null;
+	return deletion !== null && listUninstallHooks(facts).length > 0
+		? [{code: 'namespace-leaving', message: `Namespace ${facts.cluster.namespace} has been terminating since ${deletion.since}, so Helm cannot create the uninstall hooks and would fail. Use --no-hooks to skip them.`, object: `Namespace/${facts.cluster.namespace}`}]
 		: [];
 };

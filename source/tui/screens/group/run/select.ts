@@ -1,17 +1,17 @@
 import {getGroupSupport} from '../../../../actions/registry.ts';
-import {memberWords} from '../../../../core/group/ending.ts';
-import {leftIn} from '../../../../core/group/group-plan.ts';
-import {groupBefore} from '../../../../core/group/outcome.ts';
-import {placeWords} from '../../../../core/group/place.ts';
+import {describeMemberOutcome} from '../../../../core/group/ending.ts';
+import {getRemainingMembers} from '../../../../core/group/group-plan.ts';
+import {createInitialGroupOutcome} from '../../../../core/group/outcome.ts';
+import {formatGroupScope} from '../../../../core/group/place.ts';
 import type {GroupOutcome, MemberOutcome, MemberState} from '../../../../core/group/types.ts';
-import {capitalised} from '../../../../core/plan/capitalised.ts';
-import {duration} from '../../../../core/text/times.ts';
+import {capitalizeSentence} from '../../../../core/plan/capitalised.ts';
+import {formatDuration} from '../../../../core/text/times.ts';
 import type {Glyph, Tone} from '../../../state/model.ts';
-import type {Surroundings} from '../../../state/surroundings.ts';
-import {glyphOf, type RunModel} from '../../plan/run/select.ts';
+import type {ScreenContext} from '../../../state/surroundings.ts';
+import {getRunStatusStyle, type RunModel} from '../../plan/run/select.ts';
 import type {GroupState} from '../state.ts';
 
-const marks: Readonly<Record<MemberState, {readonly glyph: Glyph | null; readonly tone: Tone}>> = {
+const memberStateStyles: Readonly<Record<MemberState, {readonly glyph: Glyph | null; readonly tone: Tone}>> = {
 	waiting: {glyph: null, tone: 'quiet'},
 	running: {glyph: 'progress', tone: 'progress'},
 	done: {glyph: 'fine', tone: 'fine'},
@@ -22,7 +22,7 @@ const marks: Readonly<Record<MemberState, {readonly glyph: Glyph | null; readonl
 	'not-run': {glyph: 'attention', tone: 'attention'},
 };
 
-const phaseWords = ({outcome}: MemberOutcome): string => {
+const formatMemberPhase = ({outcome}: MemberOutcome): string => {
 	const {watch, phase} = outcome ?? {watch: null, phase: null};
 	if (phase === 'watch' && watch !== null) {
 		return `, watching its records (${watch.total - watch.passed} s left)`;
@@ -31,18 +31,18 @@ const phaseWords = ({outcome}: MemberOutcome): string => {
 	return phase === 'check' ? ', verifying' : '';
 };
 
-const titleOf = ({plan, members}: GroupOutcome, {ended, failed}: {readonly ended: boolean; readonly failed: boolean}): string => {
-	const place = placeWords(leftIn(plan).map(({release}) => release));
+const formatGroupRunTitle = ({plan, members}: GroupOutcome, {ended, failed}: {readonly ended: boolean; readonly failed: boolean}): string => {
+	const scopeLabel = formatGroupScope(getRemainingMembers(plan).map(({release}) => release));
 	const {verb} = getGroupSupport(plan.action);
 	if (!ended) {
-		return `${capitalised(verb.progressive)} ${place}`;
+		return `${capitalizeSentence(verb.progressive)} ${scopeLabel}`;
 	}
 
-	const done = members.filter(({state}) => state === 'done').length;
-	return failed ? `${capitalised(verb.past)} ${done} of ${place}` : `${capitalised(verb.past)} ${place}`;
+	const doneCount = members.filter(({state}) => state === 'done').length;
+	return failed ? `${capitalizeSentence(verb.past)} ${doneCount} of ${scopeLabel}` : `${capitalizeSentence(verb.past)} ${scopeLabel}`;
 };
 
-const footOf = (stopping: boolean, ended: boolean): string | null => {
+const formatGroupRunFooter = (stopping: boolean, ended: boolean): string | null => {
 	if (ended) {
 		return null;
 	}
@@ -50,27 +50,27 @@ const footOf = (stopping: boolean, ended: boolean): string | null => {
 	return stopping ? 'Stopping after the current release finishes.' : 'Press ctrl-c to stop after the current release finishes.';
 };
 
-export const selectGroupRun = (state: GroupState, {now, height}: Surroundings): RunModel => {
+export const selectGroupRun = (state: GroupState, {now, height}: ScreenContext): RunModel => {
 	const {run, plan} = state;
-	const outcome = run.value ?? groupBefore(plan.value!);
+	const outcome = run.value ?? createInitialGroupOutcome(plan.value!);
 	const ended = !run.busy && (run.at !== null || run.problem !== null);
 	const failed = run.problem !== null;
-	const last = outcome.members.find(({state: of}) => of === 'running') ?? outcome.members.findLast(({outcome: own}) => own !== null);
+	const latestMember = outcome.members.find(({state: memberState}) => memberState === 'running') ?? outcome.members.findLast(({outcome: memberOutcome}) => memberOutcome !== null);
 	const neverRan = failed && run.value === null;
 	return {
 		kind: 'run',
-		...glyphOf({ended, failed}),
+		...getRunStatusStyle({ended, failed}),
 		ended,
 		phases: [],
 		factsTitle: '',
 		facts: [],
 		histories: [],
-		title: neverRan ? run.problem.message : titleOf(outcome, {ended, failed}),
-		took: duration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
-		members: outcome.members.map(member => ({...marks[member.state], release: member.release, text: `${memberWords(member, outcome.plan.action)}${member.state === 'running' ? phaseWords(member) : ''}`})),
-		output: last?.outcome?.output.lines.slice(-height) ?? [],
-		outputTitle: last === undefined ? 'Helm output' : `Helm output for ${last.release}`,
+		title: neverRan ? run.problem.message : formatGroupRunTitle(outcome, {ended, failed}),
+		took: formatDuration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
+		members: outcome.members.map(member => ({...memberStateStyles[member.state], release: member.release, text: `${describeMemberOutcome(member, outcome.plan.action)}${member.state === 'running' ? formatMemberPhase(member) : ''}`})),
+		output: latestMember?.outcome?.output.lines.slice(-height) ?? [],
+		outputTitle: latestMember === undefined ? 'Helm output' : `Helm output for ${latestMember.release}`,
 		hint: ended ? run.problem?.hint ?? null : null,
-		foot: footOf(state.stopping, ended),
+		foot: formatGroupRunFooter(state.stopping, ended),
 	};
 };

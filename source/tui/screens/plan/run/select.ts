@@ -4,9 +4,9 @@ import type {History, Revision} from '../../../../core/ledger/types.ts';
 import type {HelmPhase} from '../../../../core/plan/outcome.ts';
 import type {Plan} from '../../../../core/plan/types.ts';
 import type {WritePhase} from '../../../../core/plan/writes/outcome.ts';
-import {duration} from '../../../../core/text/times.ts';
+import {formatDuration} from '../../../../core/text/times.ts';
 import type {Glyph, Tone} from '../../../state/model.ts';
-import type {Surroundings} from '../../../state/surroundings.ts';
+import type {ScreenContext} from '../../../state/surroundings.ts';
 import {runsHelm, type PlanState} from '../state.ts';
 
 type PhaseModel = {readonly glyph: Glyph | null; readonly tone: Tone; readonly text: string; readonly short: string};
@@ -37,13 +37,13 @@ export type RunModel = {
 	readonly foot: string | null;
 };
 
-type Phase = HelmPhase | WritePhase;
+type RunPhase = HelmPhase | WritePhase;
 
-const orderOf = (plan: Plan | null): readonly Phase[] => ['verify', 'backup', runsHelm(plan) ? 'run' : 'write', 'check', 'watch', 'done'];
+const listRunPhases = (plan: Plan | null): readonly RunPhase[] => ['verify', 'backup', runsHelm(plan) ? 'run' : 'write', 'check', 'watch', 'done'];
 
-const isHelms = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> => 'output' in outcome;
+const isHelmOutcome = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> => 'output' in outcome;
 
-const words: Readonly<Record<Phase, {readonly text: string; readonly short: string}>> = {
+const phaseLabels: Readonly<Record<RunPhase, {readonly text: string; readonly short: string}>> = {
 	verify: {text: 'verify that the plan is still current', short: 'verify'},
 	backup: {text: 'back up the release records', short: 'backup'},
 	run: {text: 'run Helm', short: 'Helm'},
@@ -53,7 +53,7 @@ const words: Readonly<Record<Phase, {readonly text: string; readonly short: stri
 	done: {text: 'done', short: 'done'},
 };
 
-const asideOf = (name: Phase, outcome: ActionOutcome | null): string => {
+const formatPhaseDetail = (name: RunPhase, outcome: ActionOutcome | null): string => {
 	if (name === 'backup' && outcome !== null && outcome.backup !== null) {
 		return `: ${outcome.backup}`;
 	}
@@ -66,9 +66,9 @@ const asideOf = (name: Phase, outcome: ActionOutcome | null): string => {
 	return watch.skipped ? ' (skipped)' : `: ${watch.passed} of ${watch.total} s`;
 };
 
-type End = {readonly ended: boolean; readonly failed: boolean};
+type RunStatus = {readonly ended: boolean; readonly failed: boolean};
 
-const brokenPhase = (outcome: ActionOutcome | null): Phase => {
+const findFailedPhase = (outcome: ActionOutcome | null): RunPhase => {
 	if (outcome === null) {
 		return 'verify';
 	}
@@ -77,74 +77,74 @@ const brokenPhase = (outcome: ActionOutcome | null): Phase => {
 		return outcome.phase;
 	}
 
-	if (!isHelms(outcome)) {
+	if (!isHelmOutcome(outcome)) {
 		return outcome.watch === null ? 'write' : 'watch';
 	}
 
 	return outcome.exitCode === 0 ? (outcome.watch === null ? 'check' : 'watch') : 'run';
 };
 
-const phasesOf = (plan: Plan | null, outcome: ActionOutcome | null, {ended, failed}: End): readonly PhaseModel[] => {
-	const order = orderOf(plan);
-	const phase = failed ? brokenPhase(outcome) : outcome?.phase ?? 'verify';
-	const at = order.indexOf(phase);
-	const watches = plan?.steps.some(({id}) => id === 'watch') === true;
-	return order.filter(name => name !== 'done' && (name !== 'watch' || watches)).map((name): PhaseModel => {
+const selectPhases = (plan: Plan | null, outcome: ActionOutcome | null, {ended, failed}: RunStatus): readonly PhaseModel[] => {
+	const order = listRunPhases(plan);
+	const phase = failed ? findFailedPhase(outcome) : outcome?.phase ?? 'verify';
+	const currentIndex = order.indexOf(phase);
+	const hasWatchStep = plan?.steps.some(({id}) => id === 'watch') === true;
+	return order.filter(name => name !== 'done' && (name !== 'watch' || hasWatchStep)).map((name): PhaseModel => {
 		const index = order.indexOf(name);
-		const {text, short} = name === 'run' && plan !== null ? {...words[name], text: describeHelmRun(plan).step} : words[name];
-		const said = {text: `${text}${asideOf(name, outcome)}`, short: `${short}${name === 'watch' && outcome?.watch?.skipped === true ? ' skipped' : ''}`};
-		if (index < at) {
-			return {glyph: 'fine', tone: 'fine', ...said};
+		const {text, short} = name === 'run' && plan !== null ? {...phaseLabels[name], text: describeHelmRun(plan).step} : phaseLabels[name];
+		const labels = {text: `${text}${formatPhaseDetail(name, outcome)}`, short: `${short}${name === 'watch' && outcome?.watch?.skipped === true ? ' skipped' : ''}`};
+		if (index < currentIndex) {
+			return {glyph: 'fine', tone: 'fine', ...labels};
 		}
 
-		if (index > at) {
-			return {glyph: null, tone: 'quiet', ...said};
+		if (index > currentIndex) {
+			return {glyph: null, tone: 'quiet', ...labels};
 		}
 
-		return ended ? {glyph: failed ? 'broken' : 'fine', tone: failed ? 'bad' : 'fine', ...said} : {glyph: 'progress', tone: 'progress', ...said};
+		return ended ? {glyph: failed ? 'broken' : 'fine', tone: failed ? 'bad' : 'fine', ...labels} : {glyph: 'progress', tone: 'progress', ...labels};
 	});
 };
 
-const recordWords = ({revision, status, fault}: Revision): string => `${revision ?? '·'} ${fault === null ? status ?? '·' : 'unreadable'}`;
+const formatRevisionStatus = ({revision, status, fault}: Revision): string => `${revision ?? '·'} ${fault === null ? status ?? '·' : 'unreadable'}`;
 
 /** Indexes by storage object name, because two records can claim the same revision number. */
-const recordsByName = ({revisions}: History): ReadonlyMap<string, Revision> => new Map(revisions.map(revision => [revision.record.object.name, revision]));
+const indexRecordsByName = ({revisions}: History): ReadonlyMap<string, Revision> => new Map(revisions.map(revision => [revision.record.object.name, revision]));
 
 /** Pairs each record before the action with the same record after it, including added and deleted records. */
-const historiesOf = ({before, after}: ActionOutcome): RunModel['histories'] => {
+const compareHistories = ({before, after}: ActionOutcome): RunModel['histories'] => {
 	if (after === null) {
 		return [];
 	}
 
-	const [old, now] = [recordsByName(before), recordsByName(after)];
-	const all = new Map([...old, ...now]).values().toArray().toSorted((one, other) => (other.revision ?? -1) - (one.revision ?? -1));
+	const [oldRecords, now] = [indexRecordsByName(before), indexRecordsByName(after)];
+	const all = new Map([...oldRecords, ...now]).values().toArray().toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1));
 	return all.map(({record}) => {
 		const {name} = record.object;
-		const [was, is] = [old.get(name), now.get(name)];
-		const [earlier, later] = [was === undefined ? '' : recordWords(was), is === undefined ? 'deleted' : recordWords(is)];
-		return {before: earlier, after: later, fresh: earlier !== later};
+		const [oldRevision, newRevision] = [oldRecords.get(name), now.get(name)];
+		const [oldLabel, newLabel] = [oldRevision === undefined ? '' : formatRevisionStatus(oldRevision), newRevision === undefined ? 'deleted' : formatRevisionStatus(newRevision)];
+		return {before: oldLabel, after: newLabel, fresh: oldLabel !== newLabel};
 	});
 };
 
 /** Whether the run failed before making any change. */
-const neverRan = ({run: {problem, value}}: PlanState): boolean => problem !== null && (value === null || value.phase === 'verify' || value.phase === 'backup');
+const failedBeforeStart = ({run: {problem, value}}: PlanState): boolean => problem !== null && (value === null || value.phase === 'verify' || value.phase === 'backup');
 
-const titleOf = (state: PlanState, {ended, failed}: End): string => {
-	const {release: {name}, plan, goal} = state;
-	const title = describeRequest(goal, name, plan.value);
+const formatRunTitle = (state: PlanState, {ended, failed}: RunStatus): string => {
+	const {release: {name}, plan, actionRequest} = state;
+	const title = describeRequest(actionRequest, name, plan.value);
 	if (!ended) {
 		return title.running;
 	}
 
-	return neverRan(state) ? title.notStarted : (failed ? title.failed : title.done);
+	return failedBeforeStart(state) ? title.notStarted : (failed ? title.failed : title.done);
 };
 
-const endOf = ({run}: PlanState): End => ({
+const getRunStatus = ({run}: PlanState): RunStatus => ({
 	ended: !run.busy && (run.at !== null || run.problem !== null || run.value !== null),
 	failed: run.problem !== null,
 });
 
-const footOf = (plan: Plan | null, outcome: ActionOutcome | null, {ended}: End): string | null => {
+const formatRunFooter = (plan: Plan | null, outcome: ActionOutcome | null, {ended}: RunStatus): string | null => {
 	if (ended || plan === null) {
 		return null;
 	}
@@ -156,7 +156,7 @@ const footOf = (plan: Plan | null, outcome: ActionOutcome | null, {ended}: End):
 	return runsHelm(plan) ? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.` : null;
 };
 
-export const glyphOf = ({ended, failed}: End): {readonly glyph: Glyph; readonly tone: Tone} => {
+export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: Glyph; readonly tone: Tone} => {
 	if (!ended) {
 		return {glyph: 'progress', tone: 'progress'};
 	}
@@ -164,26 +164,26 @@ export const glyphOf = ({ended, failed}: End): {readonly glyph: Glyph; readonly 
 	return failed ? {glyph: 'broken', tone: 'bad'} : {glyph: 'fine', tone: 'fine'};
 };
 
-export const selectRun = (state: PlanState, {now, height}: Surroundings): RunModel => {
+export const selectRun = (state: PlanState, {now, height}: ScreenContext): RunModel => {
 	const {run, plan: {value: plan}} = state;
 	const outcome = run.value;
-	const end = endOf(state);
-	const {lines, total} = outcome !== null && isHelms(outcome) ? outcome.output : {lines: [], total: 0};
+	const status = getRunStatus(state);
+	const {lines, total} = outcome !== null && isHelmOutcome(outcome) ? outcome.output : {lines: [], total: 0};
 	const facts = outcome?.facts ?? [];
 	return {
 		kind: 'run',
-		...glyphOf(end),
-		title: titleOf(state, end),
-		took: duration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
-		ended: end.ended,
-		phases: phasesOf(plan, outcome, end),
+		...getRunStatusStyle(status),
+		title: formatRunTitle(state, status),
+		took: formatDuration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
+		ended: status.ended,
+		phases: selectPhases(plan, outcome, status),
 		members: [],
 		output: lines.slice(-height),
 		outputTitle: total > lines.length ? `Helm output (end of ${total} lines)` : 'Helm output',
-		factsTitle: neverRan(state) ? 'Cause' : 'Result',
+		factsTitle: failedBeforeStart(state) ? 'Cause' : 'Result',
 		facts: facts.length === 0 && run.problem !== null ? run.problem.message.split('\n') : facts,
 		hint: run.problem?.hint ?? null,
-		histories: outcome === null ? [] : historiesOf(outcome),
-		foot: footOf(plan, outcome, end),
+		histories: outcome === null ? [] : compareHistories(outcome),
+		foot: formatRunFooter(plan, outcome, status),
 	};
 };

@@ -1,81 +1,81 @@
 import type {Confidence} from '../../../../core/explain/confidence.ts';
-import {capital} from '../../../../core/ledger/words.ts';
-import {liveInWords} from '../../../../core/runbook/live-words.ts';
-import {noteLines} from '../../../../core/runbook/team-note.ts';
+import {capitalize} from '../../../../core/ledger/words.ts';
+import {formatLiveSummary} from '../../../../core/runbook/live-words.ts';
+import {getTeamNoteLines} from '../../../../core/runbook/team-note.ts';
 import type {Evidence, Finding, Option} from '../../../../core/runbook/types.ts';
-import {noun} from '../../../../core/text/plural.ts';
-import {ago} from '../../../../core/text/times.ts';
-import type {Verb} from '../../../keys/table.ts';
-import type {Opened} from '../../../state/effect.ts';
-import {copied} from '../../../state/intent.ts';
-import {glyphTone, type Glyph, type Tone} from '../../../state/model.ts';
-import {ask, next, type Outcome} from '../../../state/outcome.ts';
+import {pluralize} from '../../../../core/text/plural.ts';
+import {formatAge} from '../../../../core/text/times.ts';
+import type {KeyCommand} from '../../../keys/table.ts';
+import type {LoadedRelease} from '../../../state/effect.ts';
+import {copyToClipboard} from '../../../state/intent.ts';
+import {tonesByGlyph, type Glyph, type Tone} from '../../../state/model.ts';
+import {withIntents, nextState, type ScreenUpdate} from '../../../state/outcome.ts';
 import {moveCursor} from '../../../state/scroll.ts';
-import type {Surroundings} from '../../../state/surroundings.ts';
+import type {ScreenContext} from '../../../state/surroundings.ts';
 import {openPlan, openRecord} from '../choose.ts';
-import {isWatching, type ReleaseState} from '../state.ts';
-import {decisionAtCursor, decisionCursor, decisionLines, findingOf, goalOf, optionInHand} from './lines.ts';
+import {isWatchingLock, type ReleaseState} from '../state.ts';
+import {getSelectedTriageLine, getTriageCursor, listTriageLines, getSelectedFinding, optionToActionRequest, getActiveOption} from './lines.ts';
 
-type Next = Outcome<ReleaseState>;
+type TriageUpdate = ScreenUpdate<ReleaseState>;
 
-const openLine = (state: ReleaseState, surroundings: Surroundings): Next => {
-	const line = decisionAtCursor(state);
+const openSelectedTriageLine = (state: ReleaseState, context: ScreenContext): TriageUpdate => {
+	const line = getSelectedTriageLine(state);
 	if (line === null) {
-		return next(state);
+		return nextState(state);
 	}
 
 	switch (line.kind) {
 		case 'evidence': {
-			return openRecord(state, line.evidence.revision, surroundings);
+			return openRecord(state, line.evidence.revision, context);
 		}
 
 		case 'finding': {
-			return next({...state, finding: line.index, line: null});
+			return nextState({...state, finding: line.index, line: null});
 		}
 
 		case 'option': {
-			const goal = goalOf(line.option, state.release);
-			return goal === null ? next(state) : ask(state, openPlan(state, goal));
+			const actionRequest = optionToActionRequest(line.option, state.release);
+			return actionRequest === null ? nextState(state) : withIntents(state, openPlan(state, actionRequest));
 		}
 	}
 };
 
-const otherFinding = (state: ReleaseState, by: number): Next => {
+const cycleFinding = (state: ReleaseState, offset: number): TriageUpdate => {
 	const {length} = state.opened.value?.triage.findings ?? [];
-	return next(length === 0 ? state : {...state, finding: (state.finding + by + length) % length, line: null});
+	return nextState(length === 0 ? state : {...state, finding: (state.finding + offset + length) % length, line: null});
 };
 
 /** Returns null if the Triage tab does not handle the command. */
-export const onDecision = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
-	const lines = decisionLines(state);
-	const moved = moveCursor({cursor: decisionCursor(state), top: 0}, verb, lines.length, surroundings.height);
+export const handleTriageCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): TriageUpdate | null => {
+	const lines = listTriageLines(state);
+	const moved = moveCursor({cursor: getTriageCursor(state), top: 0}, verb, lines.length, context.height);
 	if (moved !== null) {
-		return next({...state, line: moved.cursor});
+		return nextState({...state, line: moved.cursor});
 	}
 
 	switch (verb) {
 		case 'open': {
-			return openLine(state, surroundings);
+			return openSelectedTriageLine(state, context);
 		}
 
 		case 'copy': {
-			const option = optionInHand(state);
+			const option = getActiveOption(state);
 			const command = option?.command ?? null;
-			return command === null ? next(state) : ask(state, copied(command));
+			return command === null ? nextState(state) : withIntents(state, copyToClipboard(command));
 		}
 
 		case 'evidence': {
-			return openRecord(state, findingOf(state)?.evidence.find(({seen}) => seen)?.revision ?? null, surroundings);
+			return openRecord(state, getSelectedFinding(state)?.evidence.find(({seen}) => seen)?.revision ?? null, context);
 		}
 
 		case 'runbook': {
-			const finding = findingOf(state);
-			return finding === null ? next(state) : ask(state, {kind: 'open-page', row: finding.row});
+			const finding = getSelectedFinding(state);
+			return finding === null ? nextState(state) : withIntents(state, {kind: 'open-page', row: finding.row});
 		}
 
 		case 'next':
 		case 'previous': {
-			return otherFinding(state, verb === 'next' ? 1 : -1);
+			return cycleFinding(state, verb === 'next' ? 1 : -1);
 		}
 
 		default: {
@@ -96,7 +96,7 @@ export type OptionModel = {
 	readonly current: boolean;
 };
 
-export type DecisionModel = {
+export type TriageModel = {
 	readonly kind: 'decision';
 	readonly glyph: Glyph;
 	readonly tone: Tone;
@@ -120,20 +120,20 @@ export type DecisionModel = {
 	readonly others: ReadonlyArray<{readonly title: string; readonly current: boolean}>;
 };
 
-const confidences: Readonly<Record<Confidence, string>> = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'};
-const glyphs = {critical: 'broken', warning: 'attention'} as const;
-const risks = {low: 'fine', medium: 'attention', high: 'bad'} as const;
+const confidenceLabels: Readonly<Record<Confidence, string>> = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'};
+const severityGlyphs = {critical: 'broken', warning: 'attention'} as const;
+const riskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
-const evidenceModel = ({what, where}: Evidence, current: boolean): EvidenceModel => ({what, where, current});
+const toEvidenceModel = ({what, where}: Evidence, current: boolean): EvidenceModel => ({what, where, current});
 
-const optionModel = (option: Option, best: boolean, current: boolean): OptionModel => ({
-	title: option.title, about: option.command === null && option.needs !== null ? option.needs : option.effect, risk: option.risk, tone: risks[option.risk], best, current,
+const toOptionModel = (option: Option, best: boolean, current: boolean): OptionModel => ({
+	title: option.title, about: option.command === null && option.needs !== null ? option.needs : option.effect, risk: option.risk, tone: riskTones[option.risk], best, current,
 });
 
 /** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
-const glyphOf = ({severity, confidence}: Finding, {triage, history}: Opened): Glyph => {
+const getFindingGlyph = ({severity, confidence}: Finding, {triage, history}: LoadedRelease): Glyph => {
 	if (severity !== 'info') {
-		return confidence === 'cannot-tell' ? 'attention' : glyphs[severity];
+		return confidence === 'cannot-tell' ? 'attention' : severityGlyphs[severity];
 	}
 
 	if (triage.verdict === 'held') {
@@ -143,9 +143,9 @@ const glyphOf = ({severity, confidence}: Finding, {triage, history}: Opened): Gl
 	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : 'fine';
 };
 
-const missing = ({triage}: Opened): readonly EvidenceModel[] => triage.unknown.map(({what, verb}) => ({what, where: verb === null ? 'not read' : `needs permission to ${verb}`, current: false}));
+const selectUncheckedItems = ({triage}: LoadedRelease): readonly EvidenceModel[] => triage.unknown.map(({what, verb}) => ({what, where: verb === null ? 'not read' : `needs permission to ${verb}`, current: false}));
 
-const lastChange = ({history, serverTime}: Opened): string | null => {
+const describeLastChange = ({history, serverTime}: LoadedRelease): string | null => {
 	const [newest] = history.revisions;
 	if (newest?.created === null || newest?.created === undefined || serverTime === null) {
 		return null;
@@ -153,25 +153,25 @@ const lastChange = ({history, serverTime}: Opened): string | null => {
 
 	const {revision, created, description, writer, chart, chartVersion} = newest;
 	const what = [description, chart === null ? null : `chart ${chart}${chartVersion === null ? '' : ` ${chartVersion}`}`].filter(part => part !== null && part !== '').join(', ');
-	return `Last change: revision ${revision ?? '·'}, ${ago(Date.parse(created), serverTime, 'sentence')}${writer === null ? '' : `, by ${writer}`}${what === '' ? '' : `: ${what}`}.`;
+	return `Last change: revision ${revision ?? '·'}, ${formatAge(Date.parse(created), serverTime, 'sentence')}${writer === null ? '' : `, by ${writer}`}${what === '' ? '' : `: ${what}`}.`;
 };
 
-const nothingToDo = (opened: Opened): DecisionModel => {
-	const {last, deployed} = opened.history.believed;
-	const live = liveInWords(opened.triage);
-	const said = [live === null ? null : `${live}.`, lastChange(opened)].filter(part => part !== null);
-	const records = opened.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
+const selectHealthyTriage = (loadedRelease: LoadedRelease): TriageModel => {
+	const {last, deployed} = loadedRelease.history.believed;
+	const liveSummary = formatLiveSummary(loadedRelease.triage);
+	const sentences = [liveSummary === null ? null : `${liveSummary}.`, describeLastChange(loadedRelease)].filter(part => part !== null);
+	const recordsSummary = loadedRelease.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
 	return {
 		kind: 'decision',
 		glyph: 'fine',
 		tone: 'fine',
-		title: last !== null && last === deployed ? `Nothing to do. Revision ${last} is deployed and ${records}.` : `Nothing to do: ${records}.`,
+		title: last !== null && last === deployed ? `Nothing to do. Revision ${last} is deployed and ${recordsSummary}.` : `Nothing to do: ${recordsSummary}.`,
 		confidence: null,
-		meaning: said.length === 0 ? null : said.join(' '),
+		meaning: sentences.length === 0 ? null : sentences.join(' '),
 		watch: null,
 		team: [],
 		seen: [],
-		notSeen: missing(opened),
+		notSeen: selectUncheckedItems(loadedRelease),
 		options: [],
 		detail: [],
 		command: null,
@@ -182,41 +182,41 @@ const nothingToDo = (opened: Opened): DecisionModel => {
 };
 
 /** Returns null until the release has loaded. */
-export const selectDecision = (state: ReleaseState, {notes}: Pick<Surroundings, 'notes'>): DecisionModel | null => {
-	const opened = state.opened.value;
-	if (opened === null) {
+export const selectTriage = (state: ReleaseState, {notes}: Pick<ScreenContext, 'notes'>): TriageModel | null => {
+	const loadedRelease = state.opened.value;
+	if (loadedRelease === null) {
 		return null;
 	}
 
-	const {findings} = opened.triage;
-	const finding = findingOf(state);
+	const {findings} = loadedRelease.triage;
+	const finding = getSelectedFinding(state);
 	if (finding === null) {
-		return nothingToDo(opened);
+		return selectHealthyTriage(loadedRelease);
 	}
 
-	const lines = decisionLines(state);
-	const cursor = decisionCursor(state);
-	const evidence = lines.flatMap((line, index) => line.kind === 'evidence' ? [{...evidenceModel(line.evidence, index === cursor), seen: line.evidence.seen}] : []);
+	const lines = listTriageLines(state);
+	const cursor = getTriageCursor(state);
+	const evidence = lines.flatMap((line, index) => line.kind === 'evidence' ? [{...toEvidenceModel(line.evidence, index === cursor), seen: line.evidence.seen}] : []);
 	const current = lines[cursor];
-	const inHand = current?.kind === 'option' ? current.option : null;
-	const glyph = glyphOf(finding, opened);
+	const selectedOption = current?.kind === 'option' ? current.option : null;
+	const glyph = getFindingGlyph(finding, loadedRelease);
 	const note = notes.get(finding.row) ?? null;
 	return {
 		kind: 'decision',
 		glyph,
-		tone: glyphTone[glyph],
+		tone: tonesByGlyph[glyph],
 		title: finding.title,
-		confidence: confidences[finding.confidence],
+		confidence: confidenceLabels[finding.confidence],
 		meaning: finding.meaning,
-		watch: isWatching(state) ? `${capital(state.opened.progress?.what ?? '')}.` : null,
-		team: note === null ? [] : noteLines(note),
+		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
+		team: note === null ? [] : getTeamNoteLines(note),
 		seen: evidence.filter(({seen}) => seen),
 		notSeen: evidence.filter(({seen}) => !seen),
-		options: lines.flatMap((line, index) => line.kind === 'option' ? [optionModel(line.option, line.best, index === cursor)] : []),
-		detail: inHand === null ? [] : [...inHand.needs === null ? [] : [`Requires ${inHand.needs}.`], inHand.effect, `Undo: ${inHand.undo}`],
-		command: inHand?.command ?? null,
+		options: lines.flatMap((line, index) => line.kind === 'option' ? [toOptionModel(line.option, line.best, index === cursor)] : []),
+		detail: selectedOption === null ? [] : [...selectedOption.needs === null ? [] : [`Requires ${selectedOption.needs}.`], selectedOption.effect, `Undo: ${selectedOption.undo}`],
+		command: selectedOption?.command ?? null,
 		avoid: finding.avoid,
-		of: findings.length > 1 ? `${state.finding + 1} of ${findings.length} ${noun(findings.length, 'finding')}` : null,
+		of: findings.length > 1 ? `${state.finding + 1} of ${findings.length} ${pluralize(findings.length, 'finding')}` : null,
 		others: lines.flatMap((line, index) => line.kind === 'finding' ? [{title: line.title, current: index === cursor}] : []),
 	};
 };

@@ -1,51 +1,51 @@
-import type {ToldLine, ToldRole} from '../../../../core/print/told.ts';
-import type {DriftText, ObjectBlock} from '../../../state/effect.ts';
-import type {BlockLine, DriftTabName, ObjectsText, ReleaseState} from '../state.ts';
+import type {StyledLine, LineStyle} from '../../../../core/print/told.ts';
+import type {DriftText, IndexedResourceBlock} from '../../../state/effect.ts';
+import type {ResourceBlockLine, DriftTabName, ResourceListState, ReleaseState} from '../state.ts';
 
-const marks: Readonly<Partial<Record<ToldRole, string>>> = {good: '✔', attention: '▲', bad: '✖'};
+const resourceStatusMarkers: Readonly<Partial<Record<LineStyle, string>>> = {good: '✔', attention: '▲', bad: '✖'};
 
-const nothing: Readonly<Record<DriftTabName, string>> = {
+const emptyDriftMessages: Readonly<Record<DriftTabName, string>> = {
 	drift: 'No drift: the live resources match the stored manifest.',
 	live: 'The stored manifest has no resources.',
 };
 
-export const isUnfolded = ({all, turned}: Pick<ObjectsText, 'all' | 'turned'>, {address}: ObjectBlock): boolean => all !== turned.includes(address);
+export const isBlockExpanded = ({all, toggled: turned}: Pick<ResourceListState, 'all' | 'toggled'>, {address}: IndexedResourceBlock): boolean => all !== turned.includes(address);
 
-const headOf = ({address, word, counts, role, change}: ObjectBlock): ToldLine => ({text: `${marks[role] ?? '◆'} ${address}  ${word}${counts === '' ? '' : `: ${counts}`}`, role, change});
+const formatBlockHeading = ({address, label: word, counts, role, change}: IndexedResourceBlock): StyledLine => ({text: `${resourceStatusMarkers[role] ?? '◆'} ${address}  ${word}${counts === '' ? '' : `: ${counts}`}`, role, change});
 
-const linesOf = (blocks: readonly ObjectBlock[], view: ObjectsText): readonly BlockLine[] => {
-	let wasLong = false;
+const flattenResourceBlocks = (blocks: readonly IndexedResourceBlock[], view: ResourceListState): readonly ResourceBlockLine[] => {
+	let wasMultiline = false;
 	return blocks.flatMap((block, index) => {
 		// Jumping to the next difference skips ignored differences.
-		const hidden = isUnfolded(view, block) ? block.hidden.map(line => ({...line, change: false})) : [];
-		const below = [...block.body, ...hidden];
+		const hidden = isBlockExpanded(view, block) ? block.hidden.map(line => ({...line, change: false})) : [];
+		const bodyLines = [...block.body, ...hidden];
 		// Only multi-line resources are separated by blank lines.
-		const isApart = index > 0 && (wasLong || below.length > 0);
-		wasLong = below.length > 0;
+		const needsSeparator = index > 0 && (wasMultiline || bodyLines.length > 0);
+		wasMultiline = bodyLines.length > 0;
 		return [
-			...isApart ? [{text: '', role: 'plain', change: false, block: null} as const] : [],
-			...[headOf(block), ...below].map(line => ({...line, block: index})),
+			...needsSeparator ? [{text: '', role: 'plain', change: false, block: null} as const] : [],
+			...[formatBlockHeading(block), ...bodyLines].map(line => ({...line, block: index})),
 		];
 	});
 };
 
-export const blocksOf = ({comparison}: ReleaseState, tab: DriftTabName): readonly ObjectBlock[] => comparison.text.value?.[tab] ?? [];
+export const getResourceBlocks = ({comparison}: ReleaseState, tab: DriftTabName): readonly IndexedResourceBlock[] => comparison.text.value?.[tab] ?? [];
 
 /**
  * Builds the lines of the Drift or Live tab: resources, unused ignore rules and read errors, plus a message if there is
  * nothing to report.
  */
-export const driftLines = (value: DriftText, tab: DriftTabName, view: ObjectsText): readonly BlockLine[] => {
-	const outside = (line: ToldLine): BlockLine => ({...line, block: null});
+export const buildDriftTabLines = (value: DriftText, tab: DriftTabName, view: ResourceListState): readonly ResourceBlockLine[] => {
+	const toStandaloneLine = (line: StyledLine): ResourceBlockLine => ({...line, block: null});
 	const {summary: {differs, missing, foreign, unlisted, unknown}} = value;
-	const isFine = tab === 'drift' && value.unread.length === 0 && differs + missing + foreign + unlisted + unknown === 0;
-	const said = isFine || value[tab].length === 0 ? [{text: nothing[tab], role: 'good', change: false} as const] : [];
-	const parts = [said.map(line => outside(line)), linesOf(value[tab], view), (tab === 'drift' ? value.rules : []).map(line => outside(line)), value.unread.map(line => outside(line))].filter(lines => lines.length > 0);
-	return parts.flatMap((lines, index) => index === 0 ? lines : [outside({text: '', role: 'plain', change: false}), ...lines]);
+	const isInSync = tab === 'drift' && value.readErrors.length === 0 && differs + missing + foreign + unlisted + unknown === 0;
+	const noticeLines = isInSync || value[tab].length === 0 ? [{text: emptyDriftMessages[tab], role: 'good', change: false} as const] : [];
+	const parts = [noticeLines.map(line => toStandaloneLine(line)), flattenResourceBlocks(value[tab], view), (tab === 'drift' ? value.rules : []).map(line => toStandaloneLine(line)), value.readErrors.map(line => toStandaloneLine(line))].filter(lines => lines.length > 0);
+	return parts.flatMap((lines, index) => index === 0 ? lines : [toStandaloneLine({text: '', role: 'plain', change: false}), ...lines]);
 };
 
-export const blockAtCursor = (state: ReleaseState, tab: DriftTabName): ObjectBlock | null => {
+export const getSelectedBlock = (state: ReleaseState, tab: DriftTabName): IndexedResourceBlock | null => {
 	const {pane: {cursor}, lines} = state.comparison[tab];
-	const at = lines[cursor ?? 0]?.block ?? null;
-	return at === null ? null : blocksOf(state, tab)[at] ?? null;
+	const blockIndex = lines[cursor ?? 0]?.block ?? null;
+	return blockIndex === null ? null : getResourceBlocks(state, tab)[blockIndex] ?? null;
 };

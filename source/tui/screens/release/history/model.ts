@@ -1,19 +1,19 @@
-import {describeText} from '../../../../core/ledger/description.ts';
+import {parseDescription} from '../../../../core/ledger/description.ts';
 import type {Revision} from '../../../../core/ledger/types.ts';
-import {actEnd, type Act} from '../../../../core/report/acts.ts';
-import {ago, duration} from '../../../../core/text/times.ts';
-import type {Verb} from '../../../keys/table.ts';
-import {drawMachine, machineUse, pathLines, type PathLine} from '../../../state/machine.ts';
-import {toned, type Tone, type Toned} from '../../../state/model.ts';
-import {ask, next, type Outcome} from '../../../state/outcome.ts';
+import {formatAuditResult, type AuditEntry} from '../../../../core/report/acts.ts';
+import {formatAge, formatDuration} from '../../../../core/text/times.ts';
+import type {KeyCommand} from '../../../keys/table.ts';
+import {drawStateDiagram, inferReleaseTransitions, formatTransitions, type TransitionLine} from '../../../state/machine.ts';
+import {withTone, type Tone, type TonedText} from '../../../state/model.ts';
+import {withIntents, nextState, type ScreenUpdate} from '../../../state/outcome.ts';
 import {moveCursor} from '../../../state/scroll.ts';
-import {serverNow} from '../../../state/server-clock.ts';
-import type {Surroundings} from '../../../state/surroundings.ts';
-import {choose, openDiff, openPlan, openTab, revisionBefore} from '../choose.ts';
-import {chosenRevision, historyRows, machineFrom, revisionsOf, type ReleaseState} from '../state.ts';
+import {estimateServerTime} from '../../../state/server-clock.ts';
+import type {ScreenContext} from '../../../state/surroundings.ts';
+import {goToRevision, openDiff, openPlan, openTab, getPreviousRevisionNumber} from '../choose.ts';
+import {getSelectedRevision, getHistoryPageSize, minColumnsForDiagram, getLoadedRevisions, type ReleaseState} from '../state.ts';
 
 /** An action from the local journal, displayed between the revisions. */
-export type ActModel = {
+export type AuditRowModel = {
 	readonly kind: 'act';
 	readonly action: string;
 	readonly when: string;
@@ -22,12 +22,12 @@ export type ActModel = {
 	readonly tone: Tone;
 };
 
-const millisecondsOf = (time: string | null): number | null => {
+const parseTimestampMs = (time: string | null): number | null => {
 	const parsed = time === null ? NaN : Date.parse(time);
 	return Number.isNaN(parsed) ? null : parsed;
 };
 
-const toneOf = ({result, ended}: Act): Tone => {
+const getAuditEntryTone = ({result, ended}: AuditEntry): Tone => {
 	if (ended === null) {
 		return 'attention';
 	}
@@ -36,16 +36,16 @@ const toneOf = ({result, ended}: Act): Tone => {
 };
 
 /** `now` must be the local time, because journal timestamps use the local clock. */
-const actModel = (act: Act, now: number): ActModel => {
-	const began = millisecondsOf(act.began);
-	const ended = millisecondsOf(act.ended);
+const toAuditRow = (entry: AuditEntry, now: number): AuditRowModel => {
+	const began = parseTimestampMs(entry.began);
+	const ended = parseTimestampMs(entry.ended);
 	return {
 		kind: 'act',
-		action: act.action,
-		when: ago(began, now, 'sentence'),
-		took: duration(began === null || ended === null ? null : (ended - began) / 1000),
-		what: [actEnd(act), act.person === null ? null : `by ${act.person}`, act.about].filter(part => part !== null && part !== '').join(', '),
-		tone: toneOf(act),
+		action: entry.action,
+		when: formatAge(began, now, 'sentence'),
+		took: formatDuration(began === null || ended === null ? null : (ended - began) / 1000),
+		what: [formatAuditResult(entry), entry.person === null ? null : `by ${entry.person}`, entry.about].filter(part => part !== null && part !== '').join(', '),
+		tone: getAuditEntryTone(entry),
 	};
 };
 
@@ -53,46 +53,46 @@ const actModel = (act: Act, now: number): ActModel => {
  * Returns the creation times, clamped to descending order. A revision without a timestamp takes that of the next newer
  * one.
  */
-const writtenAt = (revisions: ReadonlyArray<{readonly created: string | null}>): readonly number[] => {
-	let above = Infinity;
+const getRevisionTimes = (revisions: ReadonlyArray<{readonly created: string | null}>): readonly number[] => {
+	let newerTime = Infinity;
 	return revisions.map(({created}) => {
-		above = Math.min(above, millisecondsOf(created) ?? above);
-		return above;
+		newerTime = Math.min(newerTime, parseTimestampMs(created) ?? newerTime);
+		return newerTime;
 	});
 };
 
 /** Returns the actions that ended at or after `since` and before `before`, newest first. */
-const actsBetween = (acts: readonly Act[], {before, since}: {readonly before: number; readonly since: number}): readonly Act[] => acts.filter(({ended, began}) => {
-	const at = millisecondsOf(ended ?? began) ?? -Infinity;
-	return at < before && at >= since;
+const findAuditEntriesBetween = (auditEntries: readonly AuditEntry[], {before, since}: {readonly before: number; readonly since: number}): readonly AuditEntry[] => auditEntries.filter(({ended, began}) => {
+	const timestamp = parseTimestampMs(ended ?? began) ?? -Infinity;
+	return timestamp < before && timestamp >= since;
 }).toReversed();
 
-type Next = Outcome<ReleaseState>;
+type HistoryUpdate = ScreenUpdate<ReleaseState>;
 
 /** Toggles the mark on the selected revision. If another revision is already marked, opens their diff. */
-const mark = (state: ReleaseState): Next => {
-	const chosen = chosenRevision(state)?.revision ?? null;
-	if (chosen === null || chosen === state.marked) {
-		return next({...state, marked: null});
+const toggleRevisionMark = (state: ReleaseState): HistoryUpdate => {
+	const selected = getSelectedRevision(state)?.revision ?? null;
+	if (selected === null || selected === state.marked) {
+		return nextState({...state, marked: null});
 	}
 
-	const diff = state.marked === null ? null : openDiff(state, state.marked, chosen);
+	const diff = state.marked === null ? null : openDiff(state, state.marked, selected);
 	return diff === null
-		? {state: {...state, marked: chosen}, effects: [], intents: [{kind: 'flash', tone: 'said', text: `Marked revision ${chosen}. Mark another revision to compare them.`}]}
-		: ask({...state, marked: null}, diff);
+		? {state: {...state, marked: selected}, effects: [], intents: [{kind: 'flash', tone: 'said', text: `Marked revision ${selected}. Mark another revision to compare them.`}]}
+		: withIntents({...state, marked: null}, diff);
 };
 
-const diffWithBefore = (state: ReleaseState): Next => {
-	const [chosen, before] = [chosenRevision(state)?.revision ?? null, revisionBefore(state)];
-	const diff = chosen === null || before === null ? null : openDiff(state, before, chosen);
-	return diff === null ? next(state) : ask(state, diff);
+const diffWithPrevious = (state: ReleaseState): HistoryUpdate => {
+	const [selected, before] = [getSelectedRevision(state)?.revision ?? null, getPreviousRevisionNumber(state)];
+	const diff = selected === null || before === null ? null : openDiff(state, before, selected);
+	return diff === null ? nextState(state) : withIntents(state, diff);
 };
 
 /** Returns null if the History tab does not handle the command. */
-export const onHistory = (state: ReleaseState, verb: Verb, surroundings: Surroundings): Next | null => {
-	const moved = moveCursor(state.history, verb, revisionsOf(state).length, historyRows(surroundings));
+export const handleHistoryCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): HistoryUpdate | null => {
+	const moved = moveCursor(state.history, verb, getLoadedRevisions(state).length, getHistoryPageSize(context));
 	if (moved !== null) {
-		return choose({...state, history: moved}, moved.cursor, surroundings);
+		return goToRevision({...state, history: moved}, moved.cursor, context);
 	}
 
 	switch (verb) {
@@ -101,20 +101,20 @@ export const onHistory = (state: ReleaseState, verb: Verb, surroundings: Surroun
 		}
 
 		case 'mark': {
-			return mark(state);
+			return toggleRevisionMark(state);
 		}
 
 		case 'diff': {
-			return diffWithBefore(state);
+			return diffWithPrevious(state);
 		}
 
 		case 'machine': {
-			return state.opened.value === null ? next(state) : ask(state, {kind: 'machine', use: machineUse(state.opened.value.history)});
+			return state.opened.value === null ? nextState(state) : withIntents(state, {kind: 'machine', use: inferReleaseTransitions(state.opened.value.history)});
 		}
 
 		case 'rollback': {
 			// Roll back to the selected revision, or to the recommended one if the latest is selected.
-			return ask(state, openPlan(state, {kind: 'rollback', to: state.history.cursor === 0 ? null : chosenRevision(state)?.revision ?? null, force: false}));
+			return withIntents(state, openPlan(state, {kind: 'rollback', to: state.history.cursor === 0 ? null : getSelectedRevision(state)?.revision ?? null, force: false}));
 		}
 
 		default: {
@@ -123,7 +123,7 @@ export const onHistory = (state: ReleaseState, verb: Verb, surroundings: Surroun
 	}
 };
 
-type Rail = 'newest' | 'between' | 'oldest' | 'rollback' | 'only';
+type TimelineNode = 'newest' | 'between' | 'oldest' | 'rollback' | 'only';
 
 export type RevisionModel = {
 	readonly kind: 'revision';
@@ -142,31 +142,31 @@ export type RevisionModel = {
 	readonly marked: boolean;
 };
 
-type GapModel = {readonly kind: 'gap'; readonly text: string};
+type RevisionGapModel = {readonly kind: 'gap'; readonly text: string};
 
 export type HistoryModel = {
 	readonly kind: 'history';
-	readonly rows: ReadonlyArray<RevisionModel | GapModel | ActModel>;
+	readonly rows: ReadonlyArray<RevisionModel | RevisionGapModel | AuditRowModel>;
 	/** The index of the selected revision in `rows`. */
 	readonly focus: number;
 	/** The full description of the selected revision. */
 	readonly detail: string | null;
-	readonly summary: readonly Toned[];
+	readonly summary: readonly TonedText[];
 	readonly anomalies: readonly string[];
 	/** The state diagram, or null if the terminal is too narrow. */
-	readonly machine: {readonly drawing: ReadonlyArray<readonly Toned[]>; readonly paths: readonly PathLine[]} | null;
+	readonly machine: {readonly drawing: ReadonlyArray<readonly TonedText[]>; readonly paths: readonly TransitionLine[]} | null;
 };
 
-const tones: Readonly<Record<string, Tone>> = {
+const revisionStatusTones: Readonly<Record<string, Tone>> = {
 	deployed: 'fine', failed: 'bad', 'pending-install': 'bad', 'pending-upgrade': 'bad', 'pending-rollback': 'bad', uninstalling: 'bad', uninstalled: 'gone', superseded: 'quiet',
 };
 
-const rails: Readonly<Record<Rail, string>> = {
+const timelineGlyphs: Readonly<Record<TimelineNode, string>> = {
 	newest: '┬', between: '┼', oldest: '┴', rollback: '╪', only: '─',
 };
 
-const railOf = ({description, record}: Revision, index: number, count: number): Rail => {
-	const {kind} = describeText(description);
+const getTimelineNode = ({description, record}: Revision, index: number, count: number): TimelineNode => {
+	const {kind} = parseDescription(description);
 	if (kind === 'rollback-to' || kind === 'rollback-failed' || (record.decoded?.release?.rollbackRevision ?? null) !== null) {
 		return 'rollback';
 	}
@@ -178,9 +178,9 @@ const railOf = ({description, record}: Revision, index: number, count: number): 
 	return index === 0 ? 'newest' : (index === count - 1 ? 'oldest' : 'between');
 };
 
-const oneLine = (text: string): string => text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
+const stripFailurePrefix = (text: string): string => text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
 
-const whatOf = ({scar, fault, description, mismatches}: Revision): string => {
+const summarizeRevision = ({scar, fault, description, mismatches}: Revision): string => {
 	if (scar !== null) {
 		return `interrupted, unlocked by revision ${scar.releasedBy}`;
 	}
@@ -189,108 +189,108 @@ const whatOf = ({scar, fault, description, mismatches}: Revision): string => {
 		return fault.message;
 	}
 
-	const said = oneLine(description ?? '');
-	return mismatches.length === 0 ? said : [`${mismatches.map(({field}) => field).join(' and ')} differs from its label`, said].filter(part => part !== '').join(' · ');
+	const message = stripFailurePrefix(description ?? '');
+	return mismatches.length === 0 ? message : [`${mismatches.map(({field}) => field).join(' and ')} differs from its label`, message].filter(part => part !== '').join(' · ');
 };
 
-type Standing = {readonly index: number; readonly count: number; readonly now: number | null; readonly current: boolean; readonly marked: number | null};
+type RevisionRowContext = {readonly index: number; readonly count: number; readonly now: number | null; readonly current: boolean; readonly marked: number | null};
 
-const revisionModel = (revision: Revision, {index, count, now, current, marked}: Standing): RevisionModel => {
+const toRevisionRow = (revision: Revision, {index, count, now, current, marked}: RevisionRowContext): RevisionModel => {
 	const status = revision.fault === null ? revision.status ?? '·' : 'unreadable';
 	const created = revision.created === null ? NaN : Date.parse(revision.created);
-	const pendingScar = revision.scar !== null;
+	const isAbandoned = revision.scar !== null;
 	return {
 		kind: 'revision',
 		revision: revision.revision === null ? '·' : String(revision.revision),
-		rail: rails[railOf(revision, index, count)],
+		rail: timelineGlyphs[getTimelineNode(revision, index, count)],
 		status,
-		tone: revision.fault === null ? (pendingScar ? 'quiet' : tones[status] ?? 'plain') : 'odd',
-		when: now === null || Number.isNaN(created) ? '·' : ago(created, now, 'sentence'),
-		took: duration(revision.took),
+		tone: revision.fault === null ? (isAbandoned ? 'quiet' : revisionStatusTones[status] ?? 'plain') : 'odd',
+		when: now === null || Number.isNaN(created) ? '·' : formatAge(created, now, 'sentence'),
+		took: formatDuration(revision.took),
 		chart: revision.chart === null ? '·' : `${revision.chart}${revision.chartVersion === null ? '' : `-${revision.chartVersion}`}`,
 		app: revision.appVersion ?? '·',
 		writer: revision.writer ?? '·',
-		what: whatOf(revision),
+		what: summarizeRevision(revision),
 		current,
 		marked: marked !== null && revision.revision === marked,
 	};
 };
 
-const span = (low: number, high: number): string => low === high ? `revision ${low}` : `revisions ${low} to ${high}`;
+const formatRevisionRange = (low: number, high: number): string => low === high ? `revision ${low}` : `revisions ${low} to ${high}`;
 
 /** Describes the revision numbers missing between two adjacent records. */
-const gapBelow = (upper: number | null, lower: number | null): GapModel | null => {
+const findRevisionGap = (upper: number | null, lower: number | null): RevisionGapModel | null => {
 	if (upper === null) {
 		return null;
 	}
 
 	const from = (lower ?? 0) + 1;
-	return from > upper - 1 ? null : {kind: 'gap', text: `${span(from, upper - 1)}: pruned or deleted`};
+	return from > upper - 1 ? null : {kind: 'gap', text: `${formatRevisionRange(from, upper - 1)}: pruned or deleted`};
 };
 
-const summaryOf = (state: ReleaseState): readonly Toned[] => {
-	const opened = state.opened.value!;
-	const {history, triage: {target}} = opened;
-	const good = history.revisions.find(({completed, status}) => completed === true && status === 'deployed')?.revision ?? target.revision;
+const selectHistorySummary = (state: ReleaseState): readonly TonedText[] => {
+	const loadedRelease = state.opened.value!;
+	const {history, triage: {target}} = loadedRelease;
+	const lastGood = history.revisions.find(({completed, status}) => completed === true && status === 'deployed')?.revision ?? target.revision;
 	const count = history.anomalies.length;
 	return [
-		good === null ? toned('no successful revision', 'attention') : toned(`last good revision: ${good}`, 'fine'),
-		...target.revision === null || target.revision === good ? [] : [toned(`rollback target: revision ${target.revision}`)],
-		...state.marked === null ? [] : [toned(`* revision ${state.marked} marked`, 'accent')],
-		count === 0 ? toned('no anomalies', 'quiet') : toned(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
+		lastGood === null ? withTone('no successful revision', 'attention') : withTone(`last good revision: ${lastGood}`, 'fine'),
+		...target.revision === null || target.revision === lastGood ? [] : [withTone(`rollback target: revision ${target.revision}`)],
+		...state.marked === null ? [] : [withTone(`* revision ${state.marked} marked`, 'accent')],
+		count === 0 ? withTone('no anomalies', 'quiet') : withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
 	];
 };
 
-const detailOf = ({revision, description, fault, completed}: Revision, passedOver: ReadonlyArray<{readonly revision: number; readonly why: string}>): string | null => {
-	const why = passedOver.find(other => other.revision === revision)?.why ?? null;
-	const said = fault === null ? (description ?? '') : fault.message;
-	const parts = [said.trim(), ...why === null ? [] : [`not a rollback target: ${why}`], ...completed === null && why === null && fault === null && said !== '' ? ['unknown whether it completed'] : []].filter(part => part !== '');
+const formatRevisionDetails = ({revision, description, fault, completed}: Revision, skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>): string | null => {
+	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
+	const message = fault === null ? (description ?? '') : fault.message;
+	const parts = [message.trim(), ...skipReason === null ? [] : [`not a rollback target: ${skipReason}`], ...completed === null && skipReason === null && fault === null && message !== '' ? ['unknown whether it completed'] : []].filter(part => part !== '');
 	return parts.length === 0 ? null : `Revision ${revision ?? '·'}: ${parts.join(' · ')}`;
 };
 
 /** Returns null until the release has loaded. */
-export const selectHistory = (state: ReleaseState, {size, now, height}: Surroundings): HistoryModel | null => {
-	const opened = state.opened.value;
-	if (opened === null) {
+export const selectHistory = (state: ReleaseState, {size, now, height}: ScreenContext): HistoryModel | null => {
+	const loadedRelease = state.opened.value;
+	if (loadedRelease === null) {
 		return null;
 	}
 
-	const revisions = revisionsOf(state);
-	const time = serverNow({time: opened.serverTime, floor: opened.serverTimeIsFloor, at: state.opened.at ?? now}, now);
+	const revisions = getLoadedRevisions(state);
+	const time = estimateServerTime({time: loadedRelease.serverTime, floor: loadedRelease.serverTimeIsFloor, at: state.opened.at ?? now}, now);
 	const cursor = Math.min(state.history.cursor, Math.max(revisions.length - 1, 0));
 	// Build only the rows within one screen of the cursor, so that long histories stay fast.
 	const from = Math.max(cursor - height, 0);
-	const rows: Array<RevisionModel | GapModel | ActModel> = [];
-	const acts = state.acts.value ?? [];
-	const times = acts.length === 0 ? [] : writtenAt(revisions);
-	const actRows = (before: number, since: number): readonly ActModel[] => actsBetween(acts, {before, since}).map(act => actModel(act, now));
+	const rows: Array<RevisionModel | RevisionGapModel | AuditRowModel> = [];
+	const auditEntries = state.acts.value ?? [];
+	const times = auditEntries.length === 0 ? [] : getRevisionTimes(revisions);
+	const getAuditRows = (before: number, since: number): readonly AuditRowModel[] => findAuditEntriesBetween(auditEntries, {before, since}).map(entry => toAuditRow(entry, now));
 	let focus = 0;
 	for (const [offset, revision] of revisions.slice(from, cursor + height + 1).entries()) {
 		const index = from + offset;
-		rows.push(...actRows(times[index - 1] ?? Infinity, times[index] ?? Infinity));
+		rows.push(...getAuditRows(times[index - 1] ?? Infinity, times[index] ?? Infinity));
 		focus = index === cursor ? rows.length : focus;
-		rows.push(revisionModel(revision, {
+		rows.push(toRevisionRow(revision, {
 			index, count: revisions.length, now: time, current: index === cursor, marked: state.marked,
 		}));
-		const gap = gapBelow(revision.revision, revisions[index + 1]?.revision ?? null);
+		const gap = findRevisionGap(revision.revision, revisions[index + 1]?.revision ?? null);
 		if (gap !== null) {
 			rows.push(gap);
 		}
 	}
 
 	if (cursor + height + 1 >= revisions.length) {
-		rows.push(...actRows(times.at(-1) ?? Infinity, -Infinity));
+		rows.push(...getAuditRows(times.at(-1) ?? Infinity, -Infinity));
 	}
 
 	const current = revisions[cursor];
-	const use = machineUse(opened.history);
+	const transitions = inferReleaseTransitions(loadedRelease.history);
 	return {
 		kind: 'history',
 		rows,
 		focus,
-		detail: current === undefined ? null : detailOf(current, opened.triage.target.passedOver),
-		summary: summaryOf(state),
-		anomalies: [...opened.history.anomalies.map(({message}) => message), ...state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]],
-		machine: size.columns >= machineFrom ? {drawing: drawMachine(use), paths: pathLines(use).slice(0, height)} : null,
+		detail: current === undefined ? null : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
+		summary: selectHistorySummary(state),
+		anomalies: [...loadedRelease.history.anomalies.map(({message}) => message), ...state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]],
+		machine: size.columns >= minColumnsForDiagram ? {drawing: drawStateDiagram(transitions), paths: formatTransitions(transitions).slice(0, height)} : null,
 	};
 };

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {isLatest} from '../../../../../source/core/drift/folds/defaults/image-tag.ts';
+import {usesLatestTag} from '../../../../../source/core/drift/folds/defaults/image-tag.ts';
 
 it.each([
 	['web', true],
@@ -15,5 +15,5 @@ it.each([
 	['registry:5000/web@sha256:0a', false],
 	['web:1.0@sha256:0a', false],
 ])('knows of %j whether it is the latest: %j', (image, latest) => {
-	expect(isLatest(image)).toBe(latest);
+	expect(usesLatestTag(image)).toBe(latest);
 });

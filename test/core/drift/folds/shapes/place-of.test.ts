@@ -1,23 +1,23 @@
 import {describe, expect, it} from 'vitest';
-import {rootTypeOf} from '../../../../../source/core/drift/folds/shapes/kinds.ts';
-import {hasField, placeOf} from '../../../../../source/core/drift/folds/shapes/place-of.ts';
+import {findGoType} from '../../../../../source/core/drift/folds/shapes/kinds.ts';
+import {hasSchemaField, findSchemaNode} from '../../../../../source/core/drift/folds/shapes/place-of.ts';
 import {readShapes} from '../../../../../source/core/drift/folds/shapes/read-shapes.ts';
 
-describe('placeOf', () => {
+describe('findSchemaNode', () => {
 	it('goes through structs, lists and mappings', () => {
-		expect(placeOf('apps', 'Deployment', ['spec', 'template', 'spec', 'containers', '[]', 'resources', 'limits', 'cpu'])).toEqual({
+		expect(findSchemaNode('apps', 'Deployment', ['spec', 'template', 'spec', 'containers', '[]', 'resources', 'limits', 'cpu'])).toEqual({
 			part: 'entry',
 			type: 'ResourceRequirements',
 			field: 'limits',
 			shape: {pointer: false, value: {form: 'quantity'}},
 		});
-		expect(placeOf('', 'Service', ['spec', 'ports', '[]'])).toEqual({
+		expect(findSchemaNode('', 'Service', ['spec', 'ports', '[]'])).toEqual({
 			part: 'item',
 			type: 'ServiceSpec',
 			field: 'ports',
 			shape: {pointer: false, value: {form: 'struct', type: 'ServicePort'}},
 		});
-		expect(placeOf('', 'ConfigMap', ['data', 'a.b'])).toEqual({
+		expect(findSchemaNode('', 'ConfigMap', ['data', 'a.b'])).toEqual({
 			part: 'entry',
 			type: 'ConfigMap',
 			field: 'data',
@@ -27,45 +27,45 @@ describe('placeOf', () => {
 
 	it('goes through a schema in a schema', () => {
 		const schema = ['spec', 'versions', '[]', 'schema', 'openAPIV3Schema'];
-		expect(placeOf('apiextensions.k8s.io', 'CustomResourceDefinition', [...schema, 'properties', 'spec', 'items', 'required'])).toMatchObject({type: 'JSONSchemaProps', field: 'required'});
+		expect(findSchemaNode('apiextensions.k8s.io', 'CustomResourceDefinition', [...schema, 'properties', 'spec', 'items', 'required'])).toMatchObject({type: 'JSONSchemaProps', field: 'required'});
 	});
 
 	it('knows nothing but the metadata of a custom resource', () => {
-		expect(placeOf('example.com', 'Widget', ['metadata', 'labels', 'a'])).toMatchObject({part: 'entry', type: 'ObjectMeta', field: 'labels'});
-		expect(placeOf('example.com', 'Widget', ['spec'])).toBeNull();
-		expect(placeOf('example.com', 'Deployment', ['spec', 'replicas'])).toBeNull();
+		expect(findSchemaNode('example.com', 'Widget', ['metadata', 'labels', 'a'])).toMatchObject({part: 'entry', type: 'ObjectMeta', field: 'labels'});
+		expect(findSchemaNode('example.com', 'Widget', ['spec'])).toBeNull();
+		expect(findSchemaNode('example.com', 'Deployment', ['spec', 'replicas'])).toBeNull();
 	});
 
 	it('knows nothing of the whole, of what is below a value, nor of a list by a key', () => {
-		expect(placeOf('apps', 'Deployment', [])).toBeNull();
-		expect(placeOf('apps', 'Deployment', ['spec', 'replicas', 'a'])).toBeNull();
-		expect(placeOf('apps', 'Deployment', ['spec', 'template', 'spec', 'containers', 'a'])).toBeNull();
-		expect(placeOf('apps', 'ControllerRevision', ['data', 'spec'])).toBeNull();
+		expect(findSchemaNode('apps', 'Deployment', [])).toBeNull();
+		expect(findSchemaNode('apps', 'Deployment', ['spec', 'replicas', 'a'])).toBeNull();
+		expect(findSchemaNode('apps', 'Deployment', ['spec', 'template', 'spec', 'containers', 'a'])).toBeNull();
+		expect(findSchemaNode('apps', 'ControllerRevision', ['data', 'spec'])).toBeNull();
 	});
 
 	it('takes a field that a type does not have for a plain one', () => {
-		expect(placeOf('apps', 'Deployment', ['spec', 'novelty'])).toEqual({
+		expect(findSchemaNode('apps', 'Deployment', ['spec', 'novelty'])).toEqual({
 			part: 'field',
 			type: 'DeploymentSpec',
 			field: 'novelty',
 			shape: {pointer: true, value: {form: 'scalar'}},
 		});
-		expect(hasField('DeploymentSpec', 'novelty')).toBe(false);
-		expect(hasField('DeploymentSpec', 'constructor')).toBe(false);
+		expect(hasSchemaField('DeploymentSpec', 'novelty')).toBe(false);
+		expect(hasSchemaField('DeploymentSpec', 'constructor')).toBe(false);
 	});
 
 	it('tells types of one name apart', () => {
-		expect(placeOf('', 'Endpoints', ['subsets', '[]', 'ports', '[]', 'name'])).toMatchObject({type: 'EndpointPort', shape: {pointer: false}});
-		expect(placeOf('discovery.k8s.io', 'EndpointSlice', ['ports', '[]', 'name'])).toMatchObject({type: 'EndpointPort@discovery', shape: {pointer: true}});
-		expect(placeOf('resource.k8s.io', 'ResourceClaim', ['spec', 'devices'])).toMatchObject({type: 'ResourceClaimSpec'});
+		expect(findSchemaNode('', 'Endpoints', ['subsets', '[]', 'ports', '[]', 'name'])).toMatchObject({type: 'EndpointPort', shape: {pointer: false}});
+		expect(findSchemaNode('discovery.k8s.io', 'EndpointSlice', ['ports', '[]', 'name'])).toMatchObject({type: 'EndpointPort@discovery', shape: {pointer: true}});
+		expect(findSchemaNode('resource.k8s.io', 'ResourceClaim', ['spec', 'devices'])).toMatchObject({type: 'ResourceClaimSpec'});
 	});
 });
 
-describe('rootTypeOf', () => {
+describe('findGoType', () => {
 	it('goes by group and kind', () => {
-		expect(rootTypeOf('apps', 'Deployment')).toBe('Deployment');
-		expect(rootTypeOf('', 'Deployment')).toBeNull();
-		expect(rootTypeOf('example.com', 'Service')).toBeNull();
+		expect(findGoType('apps', 'Deployment')).toBe('Deployment');
+		expect(findGoType('', 'Deployment')).toBeNull();
+		expect(findGoType('example.com', 'Service')).toBeNull();
 	});
 });
 
