@@ -2,9 +2,9 @@
 import {Buffer} from 'node:buffer';
 import process from 'node:process';
 import {gunzipSync} from 'node:zlib';
-import type {StoredRecord} from '../source/core/object/stored-object.ts';
-import {decodeRecord} from '../source/core/record/decode-record.ts';
-import {encodeRelease, maxPayloadBytes} from '../source/core/record/encode.ts';
+import type {StoredRecord} from '../source/kubernetes/object-metadata.ts';
+import {decodeRecord} from '../source/release/record/decode-record.ts';
+import {encodeRelease, maxPayloadBytes} from '../source/release/record/encode.ts';
 
 const runs = 60;
 

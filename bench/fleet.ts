@@ -13,7 +13,7 @@ import {k9s} from '../test/cluster/harness/tool-list.ts';
 import {ensureTools, findTool} from '../test/cluster/harness/tools.ts';
 import {startCountingProxy} from './fleet/counting-proxy.ts';
 import {measureFirstRows} from './fleet/first-rows.ts';
-import {measureProcess, computeMedianUsage, type Command, type ProcessUsage, type BenchmarkContext} from './fleet/measured.ts';
+import {computeMedianUsage, measureProcess, type BenchmarkContext, type Command, type ProcessUsage} from './fleet/measured.ts';
 import {printTargets, printUsageTable} from './fleet/report.ts';
 import {getFleetRelease, writeFleet} from './fleet/write-fleet.ts';
 

@@ -14,7 +14,7 @@ import {createIdentifierMapper} from './demo/identifiers.ts';
 import type {ApiObject} from './demo/objects.ts';
 import {readRecording, scenariosDirectory} from './demo/recording.ts';
 import {demoReleases} from './demo/releases.ts';
-import {getTimeAgo, demoNow, formatServerTime} from './demo/times.ts';
+import {demoNow, formatServerTime, getTimeAgo} from './demo/times.ts';
 
 const folder = process.argv[2] ?? path.join(scenariosDirectory, 'demo');
 const demoIdentifiers = createIdentifierMapper('demo', 0);

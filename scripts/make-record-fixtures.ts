@@ -5,9 +5,9 @@
 import {Buffer} from 'node:buffer';
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
-import {encodeRelease} from '../source/core/record/encode.ts';
-import {rewriteJson} from '../source/core/record/rewrite-json.ts';
-import type {JsonValue} from '../source/core/record/types.ts';
+import {rewriteJson} from '../source/release/record/edit-json.ts';
+import {encodeRelease} from '../source/release/record/encode.ts';
+import type {JsonValue} from '../source/shared/json.ts';
 
 const folder = path.join(import.meta.dirname, '../fixtures/records');
 

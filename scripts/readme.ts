@@ -5,11 +5,11 @@
 import {execFileSync} from 'node:child_process';
 import {readFileSync, writeFileSync} from 'node:fs';
 import process from 'node:process';
-import {commands as registry} from '../source/cli/commands.ts';
-import {loadCommands} from '../source/cli/registry.ts';
+import {loadCommands} from '../source/cli/command.ts';
+import {commands as registry} from '../source/cli/registry.ts';
 import {exitCodes} from '../source/cli/usage.ts';
-import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/core/runbook/markdown.ts';
-import {runbookRules} from '../source/core/runbook/rows.ts';
+import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/triage/markdown.ts';
+import {runbookRules} from '../source/triage/rules/registry.ts';
 import {keyGroups, keyTable} from '../source/tui/keys/table.ts';
 
 /** Defaults to the output of `npm run build`. Override it with `--cli PATH`. */

@@ -5,9 +5,9 @@
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
-import {buildDesiredObject} from '../source/core/drift/desired.ts';
-import {resolveManifestObjects, type ManifestObject} from '../source/core/manifest/objects.ts';
-import {splitManifest} from '../source/core/manifest/split.ts';
+import {buildDesiredObject} from '../source/drift/desired.ts';
+import {resolveManifestObjects, type ManifestObject} from '../source/manifest/objects.ts';
+import {splitManifest} from '../source/manifest/split.ts';
 import {createStabiliser} from '../test/cluster/harness/stable.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';

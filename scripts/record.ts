@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import process from 'node:process';
-import type {Cluster} from '../source/ports/cluster.ts';
+import type {Cluster} from '../source/kubernetes/types.ts';
 import {writeRecording} from '../test/cluster/harness/recording.ts';
 import {sessionOn} from '../test/cluster/harness/session.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';

@@ -7,6 +7,6 @@ if (!('withResolvers' in Promise)) {
 	await import('./polyfills.ts');
 }
 
-const {createEffectHandlers: usesOf} = await import('./tui/runtime/uses.ts');
+const {createEffectHandlers: usesOf} = await import('./tui/runtime/effects.ts');
 const {serveUseCases} = await import('./tui/runtime/worker-thread.ts');
 serveUseCases(parentPort!, workerData as WorkerData, usesOf);

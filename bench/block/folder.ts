@@ -1,8 +1,8 @@
 import {Buffer} from 'node:buffer';
-import {createSession} from '../../source/composition.ts';
-import {encodeRelease} from '../../source/core/record/encode.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
-import type {Session} from '../../source/ports/session.ts';
+import {encodeRelease} from '../../source/release/record/encode.ts';
+import type {Session} from '../../source/session/types.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
+import {createSession} from '../../source/startup/session.ts';
 import type {GeneratedRevision} from './shapes.ts';
 
 const buildReleaseSecret = (revision: number, {manifest, config, chart = {}, hooks = [], notes = ''}: GeneratedRevision): JsonValue => {

@@ -1,6 +1,6 @@
 /** Generates large releases of different shapes. */
 import {Buffer} from 'node:buffer';
-import type {JsonValue} from '../../source/core/record/types.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
 
 /** The approximate manifest length in UTF-16 code units. */
 const defaultManifestLength = 1_000_000;

@@ -1,4 +1,4 @@
-import type {Session} from '../../source/ports/session.ts';
+import type {Session} from '../../source/session/types.ts';
 import {startWorker} from '../../source/tui/runtime/worker-thread.ts';
 import {emptyPane, searchPane, selectPane, setPaneText} from '../../source/tui/state/text-pane.ts';
 import {valueOf} from '../../test/scenarios/value-of.ts';

@@ -1,7 +1,7 @@
 import {spawn} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
 import process from 'node:process';
-import type {Command, ProcessUsage, BenchmarkContext} from './measured.ts';
+import type {BenchmarkContext, Command, ProcessUsage} from './measured.ts';
 
 /** Terminal queries that block a program until they are answered. */
 const terminalQueries = [

@@ -1,7 +1,7 @@
 /** Writes release records directly to the API server, which creates a large fleet in seconds. */
 import {Buffer} from 'node:buffer';
 import https from 'node:https';
-import {encodeRelease} from '../../source/core/record/encode.ts';
+import {encodeRelease} from '../../source/release/record/encode.ts';
 
 /** Generates text that compresses poorly, so that a stored record has a realistic size of about 20 KB. */
 const generateFiller = (seed: number): string => {

@@ -1,11 +1,11 @@
 /** The bundled entry point of the key press benchmark. */
 import process from 'node:process';
 import {Readable, Writable} from 'node:stream';
-import type {StoredRecord} from '../../source/core/object/stored-object.ts';
-import {encodeRelease} from '../../source/core/record/encode.ts';
+import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
+import {encodeRelease} from '../../source/release/record/encode.ts';
 import {startTui} from '../../source/tui/start.tsx';
-import type {TerminalSize} from '../../source/tui/state/size.ts';
-import {demoSession} from '../../test/drive/demo-session.ts';
+import type {TerminalSize} from '../../source/tui/state/environment.ts';
+import {demoSession} from '../../test/support/ui/demo-session.ts';
 
 const releases = Number(process.argv[2] ?? 10_000);
 const frameBudgetMs = 8;

@@ -1,7 +1,7 @@
-import type {ServedKind} from '../../source/ports/cluster.ts';
+import type {ServedKind} from '../../source/kubernetes/types.ts';
 import {createIdentifierMapper} from './identifiers.ts';
 import {createTimeShifter} from './moves.ts';
-import {adaptObject, type DemoTransform, type ApiObject} from './objects.ts';
+import {adaptObject, type ApiObject, type DemoTransform} from './objects.ts';
 import {readRecording} from './recording.ts';
 import {adaptRecord, getRevisionLabel} from './records.ts';
 import type {DemoRelease} from './releases.ts';

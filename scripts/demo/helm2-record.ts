@@ -4,7 +4,7 @@
  */
 import {gzipSync} from 'node:zlib';
 import type {ApiObject} from './objects.ts';
-import {getTimeAgo, formatServerTime, formatUnixSeconds} from './times.ts';
+import {formatServerTime, formatUnixSeconds, getTimeAgo} from './times.ts';
 
 /** Encodes a short length-delimited protobuf field. */
 const encodeProtobufField = (number: number, content: string | Uint8Array): Uint8Array => {

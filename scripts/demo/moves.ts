@@ -1,5 +1,5 @@
 /** Spreads the timestamps of a recording, which are seconds apart, over a realistic release lifetime. */
-import {getTimeAgo, formatServerTime} from './times.ts';
+import {formatServerTime, getTimeAgo} from './times.ts';
 
 /** The start of a recording segment and the offset to apply to it, in milliseconds. */
 type TimeSegment = {readonly from: number; readonly shift: number};

@@ -1,5 +1,5 @@
 /** Every recording uses release `api` in namespace `payments`, so the demo renames them. */
-import type {JsonValue} from '../../source/core/record/types.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
 
 export type DemoReleaseName = {readonly namespace: string; readonly name: string};
 

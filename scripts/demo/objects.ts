@@ -1,7 +1,7 @@
-import type {JsonValue} from '../../source/core/record/types.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
 import type {IdentifierMapper} from './identifiers.ts';
 import {isUtcTimestamp, type SegmentHint, type TimeShifter} from './moves.ts';
-import {transformStrings, replaceRecordedNames, type DemoReleaseName} from './names.ts';
+import {replaceRecordedNames, transformStrings, type DemoReleaseName} from './names.ts';
 
 /** The transformations that turn a recording into a demo release. */
 export type DemoTransform = {

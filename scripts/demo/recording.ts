@@ -1,7 +1,7 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import {parseAllDocuments} from 'yaml';
-import type {ServedKind} from '../../source/ports/cluster.ts';
+import type {ServedKind} from '../../source/kubernetes/types.ts';
 import type {ApiObject} from './objects.ts';
 
 export const scenariosDirectory = path.join(import.meta.dirname, '../../fixtures/scenarios');

@@ -1,11 +1,11 @@
 /** Converts recorded release records to demo records by changing their names and timestamps. */
 import {gunzipSync} from 'node:zlib';
-import {encodeRelease} from '../../source/core/record/encode.ts';
-import {rewriteJson, type JsonChange} from '../../source/core/record/rewrite-json.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
+import {rewriteJson, type JsonChange} from '../../source/release/record/edit-json.ts';
+import {encodeRelease} from '../../source/release/record/encode.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
 import type {SegmentHint} from './moves.ts';
 import {replaceRecordedNames} from './names.ts';
-import {adaptObject, adaptStrings, type DemoTransform, type ApiObject, type RecordedFieldsEntry} from './objects.ts';
+import {adaptObject, adaptStrings, type ApiObject, type DemoTransform, type RecordedFieldsEntry} from './objects.ts';
 
 /** The release fields that Helm generates at run time. All other strings come from the chart. */
 const generatedFieldPaths: ReadonlyArray<readonly string[]> = [['name'], ['namespace'], ['manifest'], ['hooks'], ['info', 'description'], ['info', 'notes'], ['info', 'first_deployed'], ['info', 'last_deployed'], ['info', 'deleted']];

@@ -2,9 +2,9 @@
 import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
-import {demoSession} from '../../test/drive/demo-session.ts';
-import {open} from '../../test/drive/drive.ts';
-import {backToList, openRelease} from '../../test/drive/walk.ts';
+import {demoSession} from '../../test/support/ui/demo-session.ts';
+import {open} from '../../test/support/ui/drive.ts';
+import {backToList, openRelease} from '../../test/support/ui/walk.ts';
 import {drawSvg} from './svg.ts';
 
 const folder = process.argv[2]!;

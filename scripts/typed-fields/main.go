@@ -1,6 +1,6 @@
 // Writes the fields of each kind that a chart may hold, as the Go types of Kubernetes say: which ones cannot tell "left out" from "zero", and which ones are quantities, int-or-string or bytes.
 //
-// Run it in this folder with the release of Kubernetes in go.mod: go run . pods ../../source/core/drift/folds/shapes/pod-fields.ts, then: go run . others ../../source/core/drift/folds/shapes/other-fields.ts
+// Run it in this folder with the release of Kubernetes in go.mod: go run . pods ../../source/drift/schema/pod-fields.ts, then: go run . others ../../source/drift/schema/resource-fields.ts
 package main
 
 import (

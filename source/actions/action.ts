@@ -1,12 +1,12 @@
-import type {Flag, FlagValues} from '../core/command/flags.ts';
-import {getLastRevision} from '../core/ledger/believed.ts';
-import {isPending} from '../core/ledger/status.ts';
-import type {HelmOutcome} from '../core/plan/outcome.ts';
-import type {Plan, PlanBlocker} from '../core/plan/types.ts';
-import type {WriteOutcome} from '../core/plan/writes/outcome.ts';
-import type {Result} from '../core/problem/problem.ts';
-import type {Session} from '../ports/session.ts';
-import type {AsyncTask} from '../ports/step.ts';
+import {getLastRevision} from '../release/history/revisions.ts';
+import {isPending} from '../release/history/status.ts';
+import type {Session} from '../session/types.ts';
+import type {Flag, FlagValues} from '../shared/flags.ts';
+import type {AsyncTask} from '../shared/progress.ts';
+import type {Result} from '../shared/result.ts';
+import type {HelmOutcome} from './execute/helm-outcome.ts';
+import type {Plan, PlanBlocker} from './plan/types.ts';
+import type {WriteOutcome} from './writes/outcome.ts';
 
 /** What the user asked for, as plain data. `kind` is the action's name; the other keys are its options. */
 export type ActionRequest = {readonly kind: string; readonly [option: string]: unknown};

@@ -1,7 +1,7 @@
-import type {FlagValues} from '../core/command/flags.ts';
-import {splitCommand} from '../core/command/split-command.ts';
-import {fail, ok, type Result} from '../core/problem/problem.ts';
-import {parseDuration} from '../core/text/parse-duration.ts';
+import {splitCommand} from '../helm/command.ts';
+import type {FlagValues} from '../shared/flags.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+import {parseDuration} from '../shared/time.ts';
 import type {Action, ActionRequest, PlanTarget} from './action.ts';
 import {findAction} from './registry.ts';
 

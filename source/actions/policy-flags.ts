@@ -1,6 +1,7 @@
-import {defineOptionalChoiceFlag, defineValueFlag, defineBooleanFlag, type Flag, type FlagValues} from '../core/command/flags.ts';
-import {policyDefaultsByOperation, policyFlagNames, settingsByOperation, waitStrategies, type PolicyFlags, type PolicySettingName} from '../core/policy/policy.ts';
-import {fail, ok, type Result} from '../core/problem/problem.ts';
+import {policyDefaultsByOperation, policyFlagNames, settingsByOperation, type PolicyFlags, type PolicySettingName} from '../config/policy.ts';
+import {waitStrategies} from '../helm/options.ts';
+import {defineBooleanFlag, defineOptionalChoiceFlag, defineValueFlag, type Flag, type FlagValues} from '../shared/flags.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
 
 type PolicyOperation = 'rollback' | 'uninstall';
 

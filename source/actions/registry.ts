@@ -1,8 +1,8 @@
-import type {Plan} from '../core/plan/types.ts';
-import type {Session} from '../ports/session.ts';
-import type {AsyncTask} from '../ports/step.ts';
+import type {Session} from '../session/types.ts';
+import type {AsyncTask} from '../shared/progress.ts';
 import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
+import type {Plan} from './plan/types.ts';
 import {repair} from './repair/action.ts';
 import {rollback} from './rollback/action.ts';
 import {undo} from './undo/action.ts';

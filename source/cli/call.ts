@@ -1,18 +1,60 @@
-import type {Config} from '../core/config/types.ts';
-import {ok, type ExitCode, type Result} from '../core/problem/problem.ts';
-import type {SafeText} from '../core/text/shown.ts';
-import type {SessionOptions} from '../ports/session-options.ts';
-import type {Session} from '../ports/session.ts';
-import type {LocalSession} from '../use-cases/decode-file.ts';
-import {reportBug} from './bug.ts';
+import type {Config} from '../config/types.ts';
+import type {LocalSession} from '../session/decode-file.ts';
+import type {Session} from '../session/types.ts';
+import {ok, type ExitCode, type Result} from '../shared/result.ts';
+import type {SafeText} from '../shared/safe-text.ts';
+import type {SessionOptions} from '../shared/session-options.ts';
 import type {Command, CommandContext} from './command.ts';
-import {withInputNotes} from './input-notes.ts';
 import type {Host, TerminationReason} from './output/host.ts';
 import type {Output} from './output/output.ts';
-import {parseFlags} from './parse/parse-flags.ts';
-import type {ReleaseArgument} from './parse/release-name.ts';
-import {parseSessionOptions} from './parse/session-options.ts';
+import type {ReleaseArgument} from './parse/arguments.ts';
+import {parseFlags} from './parse/flags.ts';
+import {parseSessionOptions} from './parse/global-flags.ts';
 import {getCommandFlags} from './usage.ts';
+import {version} from './version.ts';
+
+/** Reports an internal error on one line, with the stack trace if `HELM_TRIAGE_DEBUG` is set. Both are redacted. */
+export const reportBug = (error: unknown, {environment, stderr}: Host, output: Output): ExitCode => {
+	const {message, stack} = error instanceof Error ? error : {message: String(error), stack: undefined};
+	output.remark(output.line(`Internal error in helm-triage ${version}: ${message}`));
+	stderr.write('  Please report this bug. Include the command and its output with HELM_TRIAGE_DEBUG=1.\n');
+
+	if ((environment['HELM_TRIAGE_DEBUG'] ?? '') !== '' && stack !== undefined) {
+		stderr.write(`${output.text(stack)}\n`);
+	}
+
+	return 1;
+};
+
+/**
+Prints what was stripped from, or skipped in, the files of `--from` the first time that they are listed.
+`includeErrors` is false for a command that reports unreadable files itself.
+*/
+const withInputNotes = (session: Session, output: Output, includeErrors: boolean): Session => {
+	if (session.backend !== 'folder') {
+		return session;
+	}
+
+	let isReported = false;
+	return {
+		...session,
+		store: {
+			...session.store,
+			async * list(scope, signal) {
+				const listing = yield * session.store.list(scope, signal);
+				if (listing.ok && !isReported) {
+					isReported = true;
+					const {notes = [], readErrors} = listing.value;
+					for (const note of [...notes, ...includeErrors ? readErrors.map(({message}) => message) : []]) {
+						output.remark(output.line(note));
+					}
+				}
+
+				return listing;
+			},
+		},
+	};
+};
 
 /** Injected by the entry point, so that commands import neither the adapters nor the terminal UI. */
 export type SessionFactories = {
@@ -68,7 +110,7 @@ export const invokeCommand = async (command: Command, tokens: readonly string[],
 
 /** Prints structured output as YAML instead of JSON. Its strings are already redacted. */
 const withYaml = async (output: Output): Promise<Output> => {
-	const {printYaml} = await import('../core/print/yaml.ts');
+	const {printYaml} = await import('../shared/print-yaml.ts');
 	return {
 		...output,
 		json(value) {

@@ -1,10 +1,10 @@
-import type {Flag as BaseFlag, FlagValues} from '../core/command/flags.ts';
-import type {Config} from '../core/config/types.ts';
-import type {ExitCode, Result} from '../core/problem/problem.ts';
-import type {SafeText} from '../core/text/shown.ts';
-import type {SessionOptions} from '../ports/session-options.ts';
-import type {Session} from '../ports/session.ts';
-import type {LocalSession} from '../use-cases/decode-file.ts';
+import type {Config} from '../config/types.ts';
+import type {LocalSession} from '../session/decode-file.ts';
+import type {Session} from '../session/types.ts';
+import type {Flag as BaseFlag, FlagValues} from '../shared/flags.ts';
+import type {ExitCode, Result} from '../shared/result.ts';
+import type {SafeText} from '../shared/safe-text.ts';
+import type {SessionOptions} from '../shared/session-options.ts';
 import type {Output} from './output/output.ts';
 
 export type Flag = BaseFlag & {
@@ -58,3 +58,21 @@ export type Command = {
 	readonly outputs: readonly [string, ...string[]];
 	readonly run: (context: CommandContext) => Promise<ExitCode>;
 };
+
+/** Lazy command loaders, keyed by command name. */
+export type CommandRegistry = Readonly<Record<string, () => Promise<Command>>>;
+
+/** Helm's short command names. */
+const commandAliases: ReadonlyMap<string, string> = new Map([['ls', 'list'], ['hist', 'history']]);
+
+/** Every word that is treated as a command rather than a release name. */
+export const listCommandNames = (commands: CommandRegistry): readonly string[] => [...Object.keys(commands), ...commandAliases.keys(), 'help'];
+
+/** Loads a command by name or alias; null if there is none. */
+export const loadCommand = async (commands: CommandRegistry, nameOrAlias: string): Promise<Command | null> => {
+	const name = commandAliases.get(nameOrAlias) ?? nameOrAlias;
+	return Object.hasOwn(commands, name) ? commands[name]!() : null;
+};
+
+/** Loads every command, to generate help and documentation. */
+export const loadCommands = async (commands: CommandRegistry): Promise<readonly Command[]> => Promise.all(Object.values(commands).map(async load => load()));

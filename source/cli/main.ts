@@ -1,4 +1,4 @@
-import type {ExitCode} from '../core/problem/problem.ts';
+import type {ExitCode} from '../shared/result.ts';
 import {createProcessHost, type Host} from './output/host.ts';
 import {version} from './version.ts';
 
@@ -15,10 +15,10 @@ export const main = async (argv: readonly string[], host: Host = createProcessHo
 	}
 
 	const [{runWithAllCommands}, {createSession}, {createLocalSession}, {loadStandaloneConfig}] = await Promise.all([
-		import('./every-command.ts'),
-		import('../composition.ts'),
-		import('../composition-local.ts'),
-		import('../composition-config.ts'),
+		import('./registry.ts'),
+		import('../startup/session.ts'),
+		import('../startup/local.ts'),
+		import('../startup/config.ts'),
 	]);
 	return runWithAllCommands(argv, host, {
 		compose: createSession,

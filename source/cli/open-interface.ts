@@ -1,13 +1,12 @@
-import type {FlagValues} from '../core/command/flags.ts';
-import {fail, type ExitCode, type AppError} from '../core/problem/problem.ts';
-import {suggestClosestMatch} from '../core/text/suggest.ts';
-import type {SessionOptions} from '../ports/session-options.ts';
-import {findRelease} from '../use-cases/find-release.ts';
+import {findRelease} from '../session/find-release.ts';
+import type {FlagValues} from '../shared/flags.ts';
+import {fail, type AppError, type ExitCode} from '../shared/result.ts';
+import type {SessionOptions} from '../shared/session-options.ts';
+import {suggestClosestMatch} from '../shared/suggest.ts';
 import {invokeCommand, type CliRuntime} from './call.ts';
-import {globalFlags} from './parse/global-flags.ts';
-import {parseFlags} from './parse/parse-flags.ts';
-import {resolveReleaseArgument} from './parse/release-named.ts';
-import {parseSessionOptions} from './parse/session-options.ts';
+import {resolveReleaseArgument} from './parse/arguments.ts';
+import {parseFlags} from './parse/flags.ts';
+import {globalFlags, parseSessionOptions} from './parse/global-flags.ts';
 import {getCommandFlags} from './usage.ts';
 
 const flagsHint = '`helm-triage help` lists the flags.';
@@ -73,7 +72,7 @@ tell a release (`shop`) from a mistyped command (`shwo`).
 */
 export const openRelease = async (name: string, argv: readonly string[], commands: readonly string[], run: CliRuntime): Promise<ExitCode> => {
 	const {host, backends, output} = run;
-	const {status} = await import('./commands/status.ts');
+	const {status} = await import('./commands/triage.ts');
 	const resemblesCommand = suggestClosestMatch(name, commands) !== null;
 	const parsed = parseFlags(argv, getCommandFlags(status), flagsHint);
 	if (!parsed.ok) {

@@ -1,19 +1,87 @@
-import type {Command} from './command.ts';
+import {listActions} from '../actions/registry.ts';
+import type {ExitCode} from '../shared/result.ts';
+import type {SessionFactories} from './call.ts';
+import type {CommandRegistry} from './command.ts';
+import {historyCommand} from './commands/history.ts';
+import {listCommand} from './commands/list.ts';
+import {showCommand} from './commands/show.ts';
+import type {Host} from './output/host.ts';
+import {runCommandLine} from './run.ts';
+import {versionCommand} from './version.ts';
 
-/** Lazy command loaders, keyed by command name. */
-export type CommandRegistry = Readonly<Record<string, () => Promise<Command>>>;
+/** One command for each registered action, and `group`. */
+export const createActionCommands = (): CommandRegistry => ({
+	...Object.fromEntries(listActions().map(action => [action.name, async () => {
+		const {createActionCommand: actionCommand} = await import('./actions/command.ts');
+		return actionCommand(action);
+	}])),
+	async group() {
+		const {createGroupCommand: groupCommand} = await import('./commands/group.ts');
+		return groupCommand();
+	},
+});
 
-/** Helm's short command names. */
-const commandAliases: ReadonlyMap<string, string> = new Map([['ls', 'list'], ['hist', 'history']]);
-
-/** Every word that is treated as a command rather than a release name. */
-export const listCommandNames = (commands: CommandRegistry): readonly string[] => [...Object.keys(commands), ...commandAliases.keys(), 'help'];
-
-/** Loads a command by name or alias; null if there is none. */
-export const loadCommand = async (commands: CommandRegistry, nameOrAlias: string): Promise<Command | null> => {
-	const name = commandAliases.get(nameOrAlias) ?? nameOrAlias;
-	return Object.hasOwn(commands, name) ? commands[name]!() : null;
+/**
+ * The commands in help order. Small, frequently used ones are imported eagerly; the rest load on demand to keep startup
+ * fast.
+ */
+export const commands: CommandRegistry = {
+	async list() {
+		return listCommand;
+	},
+	async history() {
+		return historyCommand;
+	},
+	async show() {
+		return showCommand;
+	},
+	async diff() {
+		const {diffCommand: diff} = await import('./commands/diff.ts');
+		return diff;
+	},
+	async drift() {
+		const {driftCommand: drift} = await import('./commands/drift.ts');
+		return drift;
+	},
+	async triage() {
+		const {triage} = await import('./commands/triage.ts');
+		return triage;
+	},
+	...createActionCommands(),
+	async report() {
+		const {reportCommand: report} = await import('./commands/report.ts');
+		return report;
+	},
+	async explain() {
+		const {explainCommand: explain} = await import('./commands/explain.ts');
+		return explain;
+	},
+	async decode() {
+		const {decodeCommand: decode} = await import('./commands/decode.ts');
+		return decode;
+	},
+	async runbook() {
+		const {runbookCommand: runbook} = await import('./commands/runbook.ts');
+		return runbook;
+	},
 };
 
-/** Loads every command, to generate help and documentation. */
-export const loadCommands = async (commands: CommandRegistry): Promise<readonly Command[]> => Promise.all(Object.values(commands).map(async load => load()));
+/** The main commands, plus those that mirror Helm's. */
+export const allCommands: CommandRegistry = {
+	...commands,
+	async status() {
+		const {status} = await import('./commands/triage.ts');
+		return status;
+	},
+	async get() {
+		const {getCommand: get} = await import('./commands/show.ts');
+		return get;
+	},
+	async completion() {
+		const {completion} = await import('./commands/completion.ts');
+		return completion;
+	},
+	version: async () => versionCommand,
+};
+
+export const runWithAllCommands = async (argv: readonly string[], host: Host, backends: SessionFactories): Promise<ExitCode> => runCommandLine(argv, host, backends, allCommands);

@@ -1,15 +1,14 @@
-import type {ExitCode} from '../core/problem/problem.ts';
-import {createRedactor} from '../core/redact/create-redactor.ts';
-import type {Redactor} from '../core/redact/redactor.ts';
-import {reportBug} from './bug.ts';
-import {invokeCommand, type CliRuntime, type SessionFactories} from './call.ts';
-import {openTerminalUi, openRelease, createUnknownCommandError} from './open-interface.ts';
-import {shouldUseColor} from './output/colour.ts';
+import {createRedactor} from '../redact/redactor.ts';
+import type {Redactor} from '../redact/types.ts';
+import type {ExitCode} from '../shared/result.ts';
+import {invokeCommand, reportBug, type CliRuntime, type SessionFactories} from './call.ts';
+import {listCommandNames, loadCommand, loadCommands, type CommandRegistry} from './command.ts';
+import {createUnknownCommandError, openRelease, openTerminalUi} from './open-interface.ts';
+import {shouldUseColor} from './output/color.ts';
 import type {Host} from './output/host.ts';
 import {createOutput, type Output} from './output/output.ts';
-import {globalFlags, createOutputFlag} from './parse/global-flags.ts';
-import {takeBeforeSeparator, splitCommand} from './parse/parse-flags.ts';
-import {listCommandNames, loadCommand, loadCommands, type CommandRegistry} from './registry.ts';
+import {splitCommand, takeBeforeSeparator} from './parse/flags.ts';
+import {createOutputFlag, globalFlags} from './parse/global-flags.ts';
 import {formatCommandHelp, formatMainHelp} from './usage.ts';
 
 /** Redacts output printed before a session exists, such as an invalid flag that contains a token. */

@@ -1,7 +1,7 @@
-import type {SafeText} from '../core/text/shown.ts';
-import {wrapText} from '../core/text/wrap.ts';
+import type {SafeText} from '../shared/safe-text.ts';
+import {wrapText} from '../shared/text-layout.ts';
 import type {Command, Flag} from './command.ts';
-import {globalFlags, createOutputFlag} from './parse/global-flags.ts';
+import {createOutputFlag, globalFlags} from './parse/global-flags.ts';
 
 export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 	[0, 'Success (list and history: whatever state the releases are in)'],

@@ -1,7 +1,7 @@
-import {defineBooleanFlag} from '../core/command/flags.ts';
-import {safeLiteral} from '../core/text/shown.ts';
+import {defineBooleanFlag} from '../shared/flags.ts';
+import {safeLiteral} from '../shared/safe-text.ts';
 import type {Command} from './command.ts';
-import {checkArgumentCount} from './parse/words.ts';
+import {checkArgumentCount} from './parse/arguments.ts';
 
 /** A constant, so that `--version` reads no file. A test checks that it matches `package.json`. */
 export const version = '0.1.0';

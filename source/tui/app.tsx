@@ -1,14 +1,11 @@
 import {useApp, useInput, usePaste} from 'ink';
 import {useEffect, useMemo, useSyncExternalStore, type ReactElement} from 'react';
+import {createFrameSelector, type ModelSanitizer} from './frame-model.ts';
 import {Frame} from './frame.tsx';
-import {createFrameSelector} from './frames.ts';
 import {splitKeystrokes} from './keys/keystroke.ts';
-import type {UiMessage} from './root/message.ts';
-import type {RootState} from './root/state.ts';
+import type {RootState, UiMessage} from './root/state.ts';
 import type {Store} from './runtime/store.ts';
-import type {ModelSanitizer} from './show.ts';
-import {GlyphProvider} from './theme/context.ts';
-import type {Glyphs} from './theme/glyphs.ts';
+import {GlyphProvider, type Glyphs} from './theme.ts';
 
 /** Callbacks that exit or suspend the UI, available once the app has mounted. */
 export type AppControls = {

@@ -1,19 +1,14 @@
 import {Box} from 'ink';
 import {createElement, type ReactElement} from 'react';
-import {safeLiteral} from '../core/text/shown.ts';
-import {renderHeader, renderHorizontalRule} from './components/header.ts';
-import {renderHintBar} from './components/hints.ts';
-import {Line} from './components/line.tsx';
-import {Lines} from './components/lines.tsx';
-import {renderParagraph} from './components/paragraph.ts';
-import {blankLine, gap, line, piece} from './components/piece.ts';
-import type {SafeModel, ViewProperties} from './components/shown-model.ts';
-import {renderTabBar} from './components/tabs.ts';
+import {safeLiteral} from '../shared/safe-text.ts';
+import {renderHeader, renderHintBar, renderHorizontalRule, renderTabBar} from './components/bars.ts';
+import {Line, Lines, renderParagraph} from './components/lines.tsx';
+import {blankLine, gap, line, piece, type SafeModel, type ViewProperties} from './components/span.ts';
 import {getModal, isModal, type ModalModel} from './modals/registry.ts';
 import type {FrameModel} from './root/select.ts';
 import {getScreen, type ScreenModel} from './screens/registry.ts';
-import type {TerminalSize} from './state/size.ts';
-import {useGlyphs} from './theme/context.ts';
+import type {TerminalSize} from './state/environment.ts';
+import {useGlyphs} from './theme.ts';
 
 const Panel = ({model, columns, height}: ViewProperties<ScreenModel | ModalModel>): ReactElement => isModal(model)
 	? createElement(getModal(model.kind).view, {model, columns, height})

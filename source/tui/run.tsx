@@ -2,21 +2,26 @@ import process from 'node:process';
 import {setImmediate as nextTurn} from 'node:timers/promises';
 import {render} from 'ink';
 import pLimit from 'p-limit';
-import type {ExitCode} from '../core/problem/problem.ts';
-import type {Session} from '../ports/session.ts';
+import type {Session} from '../session/types.ts';
+import type {ExitCode} from '../shared/result.ts';
 import {App, type AppControls} from './app.tsx';
-import type {InitialRelease, UiMessage} from './root/message.ts';
-import {createRootState, type RootState} from './root/state.ts';
+import {createModelSanitizer} from './frame-model.ts';
+import {createRootState, type InitialRelease, type RootState, type UiMessage} from './root/state.ts';
 import {updateRoot} from './root/update.ts';
-import {createCommandHandler} from './runtime/perform.ts';
 import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
-import {createStore, type Store} from './runtime/store.ts';
-import {buildClipboardSequence, type TerminalControls} from './runtime/terminal.ts';
-import {runTicker} from './runtime/ticker.ts';
-import {createModelSanitizer} from './show.ts';
-import type {TerminalSize} from './state/size.ts';
-import type {Terminal} from './terminal.ts';
-import {supportsUnicode, getGlyphs} from './theme/glyphs.ts';
+import {createStore, runTicker, type Store} from './runtime/store.ts';
+import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
+import type {TerminalSize} from './state/environment.ts';
+import {getGlyphs, supportsUnicode} from './theme.ts';
+
+/** The terminal that the UI runs in. Tests supply their own streams. */
+export type Terminal = {
+	readonly stdout: NodeJS.WriteStream;
+	readonly stdin: NodeJS.ReadStream;
+	readonly environment: Readonly<Record<string, string | undefined>>;
+	/** The frame rate limit. During rapid input, each key press is rendered with the next frame. */
+	readonly maxFps: number;
+};
 
 const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({columns: stdout.columns > 0 ? stdout.columns : 80, rows: stdout.rows > 0 ? stdout.rows : 24});
 

@@ -1,18 +1,18 @@
 import process from 'node:process';
-import type {ExitCode} from '../core/problem/problem.ts';
-import type {Session} from '../ports/session.ts';
-import type {InitialRelease} from './root/message.ts';
+import type {Session} from '../session/types.ts';
+import type {ExitCode} from '../shared/result.ts';
+import type {InitialRelease} from './root/state.ts';
+import type {Terminal} from './run.tsx';
 import type {EffectHandlers} from './runtime/runner.ts';
 import {startWorker} from './runtime/worker-thread.ts';
-import type {Terminal} from './terminal.ts';
-import {isColorDisabled} from './theme/glyphs.ts';
+import {isColorDisabled} from './theme.ts';
 
 /** One folder up from this module, both in the source tree and in the bundle. */
 const workerEntryUrl = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);
 
 /** Tests that supply a terminal also control the clock, which a worker thread could not follow. */
 const loadInProcessUseCases = async (session: Session): Promise<EffectHandlers> => {
-	const {createEffectHandlers: usesOf} = await import('./runtime/uses.ts');
+	const {createEffectHandlers: usesOf} = await import('./runtime/effects.ts');
 	return usesOf(session);
 };
 

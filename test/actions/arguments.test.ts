@@ -2,10 +2,10 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
-import {buildAdoptCommand, quoteCommand, buildRepairCommand, buildTriageUninstallCommand, buildUnlockCommand} from '../../source/core/command/command.ts';
-import {drainSteps} from '../../source/use-cases/progress.ts';
-import {triageRelease} from '../../source/use-cases/triage-release.ts';
-import {demoSession} from '../drive/demo-session.ts';
+import {buildAdoptCommand, buildRepairCommand, buildTriageUninstallCommand, buildUnlockCommand, quoteCommand} from '../../source/helm/command.ts';
+import {drainSteps} from '../../source/shared/progress.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
 
 const release = {namespace: 'payments', name: 'api'};
 

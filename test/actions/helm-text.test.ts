@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {describeHelmRun} from '../../source/actions/registry.ts';
-import {buildRollbackPlan} from '../../source/core/plan/rollback-plan.ts';
-import {factsOf, historyOf} from '../core/plan/release.ts';
-import {planOf} from '../core/plan/uninstall/facts.ts';
+import {buildRollbackPlan} from '../../source/actions/rollback/plan.ts';
+import {factsOf, historyOf} from './plan/release.ts';
+import {planOf} from './uninstall/facts.ts';
 
 const history = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'});
 

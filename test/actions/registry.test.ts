@@ -1,31 +1,28 @@
 import {beforeEach, describe, expect, it, onTestFinished} from 'vitest';
 import type {Action} from '../../source/actions/action.ts';
+import {createHistoryBackupStep} from '../../source/actions/plan/build.ts';
+import {getAcknowledgedCodes, type RollbackPlan} from '../../source/actions/plan/types.ts';
 import {listActions, registerAction} from '../../source/actions/registry.ts';
-import {createActionCommands} from '../../source/cli/commands.ts';
+import {executeRollback} from '../../source/actions/rollback/action.ts';
+import {planRollback} from '../../source/actions/rollback/collect.ts';
+import {createPatchWriteSource} from '../../source/actions/writes/apply.ts';
+import {executeWrites} from '../../source/actions/writes/execute.ts';
+import {buildStatusPatch, buildWritePlan, createWriteStep} from '../../source/actions/writes/plan.ts';
+import {createActionCommands} from '../../source/cli/registry.ts';
 import {runCommandLine} from '../../source/cli/run.ts';
-import {defineValueFlag} from '../../source/core/command/flags.ts';
-import {getAcknowledgedCodes} from '../../source/core/plan/reasons.ts';
-import {createHistoryBackupStep} from '../../source/core/plan/shared-steps.ts';
-import type {RollbackPlan} from '../../source/core/plan/types.ts';
-import {buildWritePlan} from '../../source/core/plan/writes/plan-of-writes.ts';
-import {buildStatusPatch} from '../../source/core/plan/writes/record-patch.ts';
-import {createWriteStep} from '../../source/core/plan/writes/write-step.ts';
-import {ok} from '../../source/core/problem/problem.ts';
-import type {Session} from '../../source/ports/session.ts';
+import {identifyCluster} from '../../source/session/identity.ts';
+import type {Session} from '../../source/session/types.ts';
+import {defineValueFlag} from '../../source/shared/flags.ts';
+import {forwardProgress} from '../../source/shared/progress.ts';
+import {ok} from '../../source/shared/result.ts';
+import {collectReleaseFacts} from '../../source/triage/collect.ts';
 import {keyTable} from '../../source/tui/keys/table.ts';
-import {executeRollback} from '../../source/use-cases/execute-rollback.ts';
-import {executeWrites} from '../../source/use-cases/execute-writes.ts';
-import {identifyCluster} from '../../source/use-cases/identify.ts';
-import {forwardProgress} from '../../source/use-cases/progress.ts';
-import {planRollback} from '../../source/use-cases/rehearse-rollback.ts';
-import {collectReleaseFacts} from '../../source/use-cases/triage-release.ts';
-import {createPatchWriteSource} from '../../source/use-cases/writes/write-source.ts';
 import {sessionWith} from '../cli/command-line.ts';
 import {createHost} from '../cli/host.ts';
 import {oneWorld} from '../cli/one-world.ts';
-import {demoSession} from '../drive/demo-session.ts';
-import {openInTest} from '../drive/open-in-test.ts';
-import {shopWorld} from '../use-cases/group-world.ts';
+import {shopWorld} from '../shared/group-world.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
+import {openInTest} from '../support/ui/open-in-test.ts';
 
 /** Sets the description of the deployed revision. */
 const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {

@@ -1,7 +1,7 @@
 /** The command line on a cluster in memory, of a release that is called web. */
-import {runWithAllCommands} from '../../source/cli/every-command.ts';
-import type {SessionOptions} from '../../source/ports/session-options.ts';
-import type {Session} from '../../source/ports/session.ts';
+import {runWithAllCommands} from '../../source/cli/registry.ts';
+import type {Session} from '../../source/session/types.ts';
+import type {SessionOptions} from '../../source/shared/session-options.ts';
 import {createHost, type HostOptions} from './host.ts';
 import {oneWorld} from './one-world.ts';
 

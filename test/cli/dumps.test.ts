@@ -4,7 +4,7 @@ import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseAllDocuments, stringify} from 'yaml';
-import {recordingOf} from '../build/recording.ts';
+import {recordingOf} from '../support/builders/recording.ts';
 import {createFolder} from './folder.ts';
 import {runCli} from './host.ts';
 

@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {allCommands, runWithAllCommands} from '../../source/cli/every-command.ts';
-import {loadCommands} from '../../source/cli/registry.ts';
+import {loadCommands} from '../../source/cli/command.ts';
+import {allCommands, runWithAllCommands} from '../../source/cli/registry.ts';
 import {getCommandFlags} from '../../source/cli/usage.ts';
-import {loadStandaloneConfig} from '../../source/composition-config.ts';
-import {createLocalSession} from '../../source/composition-local.ts';
-import {createSession} from '../../source/composition.ts';
+import {loadStandaloneConfig} from '../../source/startup/config.ts';
+import {createLocalSession} from '../../source/startup/local.ts';
+import {createSession} from '../../source/startup/session.ts';
 import {createHost, runCli} from './host.ts';
 
 const run = async (line: string) => runCli([...line.split(' '), '--demo']);

@@ -1,7 +1,7 @@
 import type {SessionFactories} from '../../source/cli/call.ts';
-import {ok} from '../../source/core/problem/problem.ts';
-import type {SessionOptions} from '../../source/ports/session-options.ts';
-import type {Session} from '../../source/ports/session.ts';
+import type {Session} from '../../source/session/types.ts';
+import {ok} from '../../source/shared/result.ts';
+import type {SessionOptions} from '../../source/shared/session-options.ts';
 
 const unused = async (): Promise<never> => {
 	throw new Error('Only a world was to be opened.');

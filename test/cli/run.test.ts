@@ -1,9 +1,9 @@
 /** What ends a run otherwise than by its answer: Ctrl-C, a reader that goes, a fault of our own. */
 import {describe, expect, it} from 'vitest';
 import type {SessionFactories} from '../../source/cli/call.ts';
-import {runWithAllCommands} from '../../source/cli/every-command.ts';
-import {fail} from '../../source/core/problem/problem.ts';
-import type {Session} from '../../source/ports/session.ts';
+import {runWithAllCommands} from '../../source/cli/registry.ts';
+import type {Session} from '../../source/session/types.ts';
+import {fail} from '../../source/shared/result.ts';
 import {createHost, runCli, type HostOptions} from './host.ts';
 
 const broken = async (): Promise<never> => {

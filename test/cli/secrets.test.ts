@@ -3,9 +3,9 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {leaksIn} from '../plant/leaks.ts';
-import {plantedObject} from '../plant/release.ts';
-import {plantedSecrets} from '../plant/values.ts';
+import {leaksIn} from '../support/secrets/leaks.ts';
+import {plantedObject} from '../support/secrets/release.ts';
+import {plantedSecrets} from '../support/secrets/values.ts';
 import {createFolder} from './folder.ts';
 import {runCli, type HostOptions} from './host.ts';
 

@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
-import {allCommands} from '../../source/cli/every-command.ts';
-import {parseFlags} from '../../source/cli/parse/parse-flags.ts';
-import {loadCommands} from '../../source/cli/registry.ts';
+import {loadCommands} from '../../source/cli/command.ts';
+import {parseFlags} from '../../source/cli/parse/flags.ts';
+import {allCommands} from '../../source/cli/registry.ts';
 import {exitCodes, getCommandFlags} from '../../source/cli/usage.ts';
-import {exitCodesByError} from '../../source/core/problem/problem.ts';
+import {exitCodesByError} from '../../source/shared/result.ts';
 import {runCli} from './host.ts';
 
 const names = Object.keys(allCommands);

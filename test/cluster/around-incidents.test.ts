@@ -1,6 +1,6 @@
 /** Incidents that only what stands around a release explains, on a real API server with both Helms: the row comes first, and what is recommended writes nothing that is another's. */
 import {describe, expect, it} from 'vitest';
-import {triageRelease} from '../../source/use-cases/triage-release.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {sessionOn} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';

@@ -1,10 +1,10 @@
 /** What stands around a release on a real API server: what a restricted person may do, a namespace that cannot go, a webhook that nobody answers for, objects that nobody's record lists. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
-import type {Facts, Triage} from '../../source/core/runbook/types.ts';
-import {readRelatedClusterFacts} from '../../source/use-cases/around/read-around.ts';
-import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {createCachedSession} from '../../source/use-cases/look-once.ts';
-import {triageRelease} from '../../source/use-cases/triage-release.ts';
+import {createCachedSession} from '../../source/session/cache.ts';
+import {loadHistory} from '../../source/session/load-history.ts';
+import {readRelatedClusterFacts} from '../../source/triage/cluster/collect.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import type {Facts, Triage} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {sessionOn} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';

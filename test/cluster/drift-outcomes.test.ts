@@ -1,18 +1,13 @@
 /** What the product says of Helm's next write, proved by doing it: each difference, each method, on the real binaries. */
 import {beforeAll, describe, expect, inject, it} from 'vitest';
-import {findFieldOwner} from '../../source/core/drift/fields/blame.ts';
-import {readManagedFields} from '../../source/core/drift/fields/managed-fields.ts';
-import {findReleaseManager} from '../../source/core/drift/fields/ours.ts';
-import {lookupField} from '../../source/core/drift/fields/steps.ts';
-import {encodeStringData} from '../../source/core/drift/next/as-served.ts';
-import {predictApplyMethods} from '../../source/core/drift/next/method.ts';
-import {createApplyPredictor} from '../../source/core/drift/next/next-writes.ts';
-import {isInHelmScheme} from '../../source/core/drift/next/typed.ts';
-import type {ApplyContext} from '../../source/core/drift/next/types.ts';
-import {formatFieldPath} from '../../source/core/drift/path.ts';
-import type {ApplyOutcomeStatus} from '../../source/core/drift/types.ts';
-import {isJsonSuperset, isJsonEqual} from '../../source/core/record/same-value.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
+import {findFieldOwner, findReleaseManager} from '../../source/drift/managed-fields/managers.ts';
+import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
+import {isInHelmScheme, predictApplyMethods, type ApplyContext} from '../../source/drift/predict/apply-method.ts';
+import {encodeStringData} from '../../source/drift/predict/documents.ts';
+import {createApplyPredictor} from '../../source/drift/predict/next-operation.ts';
+import type {ApplyOutcomeStatus} from '../../source/drift/types.ts';
+import {formatFieldPath, lookupField} from '../../source/shared/field-path.ts';
+import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../source/shared/json.ts';
 import type {Case, Document, Looked} from './drift-outcomes/case.ts';
 import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';

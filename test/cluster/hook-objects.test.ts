@@ -1,7 +1,7 @@
 /** Objects of earlier runs in the way of the hooks of a rollback or an uninstall: what the plan says of them, and what the real Helm then does. */
 import {describe, expect, it} from 'vitest';
-import {drainSteps} from '../../source/use-cases/progress.ts';
-import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {planUninstall} from '../../source/actions/uninstall/collect.ts';
+import {drainSteps} from '../../source/shared/progress.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';

@@ -1,8 +1,8 @@
 /** The contracts of every store and every writer of records, held by ours on a real API server. It has a cluster to itself, since it lists the records of all namespaces. */
 import {execa} from 'execa';
 import {afterAll, beforeAll, describe, inject} from 'vitest';
-import {ledgerStoreContract, type ApiObject} from '../contracts/ledger-store.ts';
-import {ledgerWriterContract} from '../contracts/ledger-writer.ts';
+import {ledgerStoreContract, type ApiObject} from '../support/contracts/ledger-store.ts';
+import {ledgerWriterContract} from '../support/contracts/ledger-writer.ts';
 import {sessionOn} from './harness/session.ts';
 import {isOwnCluster} from './harness/start-trial.ts';
 import {startCluster, type RunningCluster} from './harness/start.ts';

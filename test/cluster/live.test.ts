@@ -1,8 +1,8 @@
 /** Live objects of a real API server: read, listed, tried and logged by the product's own session. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
-import type {ObjectName} from '../../source/core/manifest/address.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
-import type {DryRunApplyResult, Cluster} from '../../source/ports/cluster.ts';
+import type {ObjectName} from '../../source/kubernetes/resource-name.ts';
+import type {Cluster, DryRunApplyResult} from '../../source/kubernetes/types.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
 import {sessionOn} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
 import {until, type Trial} from './harness/trial.ts';

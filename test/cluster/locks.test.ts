@@ -1,8 +1,8 @@
 /** What the real Helm leaves behind when it is killed, and what is said of it and of a client that lives, while the cluster runs. */
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import type {Triage} from '../../source/core/runbook/types.ts';
-import type {Session} from '../../source/ports/session.ts';
-import {triageAndWatchLock} from '../../source/use-cases/triage-watched.ts';
+import type {Session} from '../../source/session/types.ts';
+import type {Triage} from '../../source/triage/types.ts';
+import {triageAndWatchLock} from '../../source/triage/watch.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {sessionOn} from './harness/session.ts';
 import {startTrial} from './harness/start-trial.ts';

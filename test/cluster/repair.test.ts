@@ -1,6 +1,6 @@
 /** Repairs the records of real incidents by the way that triage recommends, through the command line, puts them back and repairs them again, and has both Helms work on what was written. */
 import {describe, expect, inject, it} from 'vitest';
-import {toGoJson} from '../../source/core/record/go-json.ts';
+import {toGoJson} from '../../source/release/record/edit-json.ts';
 import {endOfLog} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';

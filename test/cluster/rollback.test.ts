@@ -2,7 +2,7 @@
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {Ended} from '../cli/bundle.ts';
-import {open} from '../drive/drive.ts';
+import {open} from '../support/ui/drive.ts';
 import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {programOn} from './harness/program.ts';

@@ -1,7 +1,7 @@
 /** Uninstalls on a real cluster: what a rehearsal says is what Helm does, by the audit log; and what was stuck, kept or taken back is taken by both Helms. */
 import {describe, expect, inject, it} from 'vitest';
-import {drainSteps} from '../../source/use-cases/progress.ts';
-import {planUninstall} from '../../source/use-cases/rehearse-uninstall.ts';
+import {planUninstall} from '../../source/actions/uninstall/collect.ts';
+import {drainSteps} from '../../source/shared/progress.ts';
 import {endOfLog} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';

@@ -1,15 +1,14 @@
 /** A real Helm, kubectl, or another helm-triage writes between preview and action, and between our read and our write. Twenty runs; `HELM_TRIAGE_RACES` gives another number. */
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import type {UnlockStrategy} from '../../source/core/command/unlock-way.ts';
-import type {WriteOutcome} from '../../source/core/plan/writes/outcome.ts';
-import type {Result} from '../../source/core/problem/problem.ts';
-import type {Session} from '../../source/ports/session.ts';
-import {executeUnlock} from '../../source/use-cases/execute-unlock.ts';
-import {drainSteps} from '../../source/use-cases/progress.ts';
-import {planUnlock} from '../../source/use-cases/rehearse-unlock.ts';
+import {executeUnlock, planUnlock} from '../../source/actions/unlock/action.ts';
+import type {WriteOutcome} from '../../source/actions/writes/outcome.ts';
+import type {UnlockStrategy} from '../../source/helm/command.ts';
+import type {Session} from '../../source/session/types.ts';
+import {drainSteps} from '../../source/shared/progress.ts';
+import type {Result} from '../../source/shared/result.ts';
+import {interpose, type PortCall} from '../actions/writes/interposed.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {interpose, type PortCall} from '../use-cases/interposed.ts';
 import {contentOf, resetTo, snapshots, type Snapshot} from './harness/record-snapshot.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, type Major, type Trial} from './harness/trial.ts';

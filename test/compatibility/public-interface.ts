@@ -1,8 +1,8 @@
 /** Describes what scripts can rely on as named lists of strings, so that two versions can be compared. */
 import {readFileSync} from 'node:fs';
-import {acknowledgeableBlockerCodes, blockerCodes} from '../../source/core/plan/stops/stop.ts';
-import {exitCodesByError} from '../../source/core/problem/problem.ts';
-import {decodeErrorCodes} from '../../source/core/record/fault.ts';
+import {acknowledgeableBlockerCodes, blockerCodes} from '../../source/actions/preflight/blocker.ts';
+import {decodeErrorCodes} from '../../source/release/record/decode-errors.ts';
+import {exitCodesByError} from '../../source/shared/result.ts';
 import {runCase, type Case} from './run-case.ts';
 
 /** Keys whose values come from a fixed set. Other strings are prose or user data, and only their type is pinned. */

@@ -3,12 +3,12 @@ import {globSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {setImmediate} from 'node:timers/promises';
-import {createLocalSession} from '../../source/composition-local.ts';
-import {openScenario} from '../../source/composition.ts';
-import type {Clock} from '../../source/ports/clock.ts';
-import {sessionOptions} from '../build/session-options.ts';
+import type {Clock} from '../../source/shared/clock.ts';
+import {createLocalSession} from '../../source/startup/local.ts';
+import {openScenario} from '../../source/startup/session.ts';
 import {cli} from '../cli/command-line.ts';
 import {runCli, type Ran} from '../cli/host.ts';
+import {sessionOptions} from '../support/builders/session-options.ts';
 
 /**
 Command lines that share one simulated cluster and one state folder; without a scenario they run as typed.

@@ -6,7 +6,7 @@ import {adaptRelease, type AdaptedRelease} from '../../scripts/demo/adapt-releas
 import {createIdentifierMapper} from '../../scripts/demo/identifiers.ts';
 import {createTimeShifter} from '../../scripts/demo/moves.ts';
 import {replaceRecordedNames} from '../../scripts/demo/names.ts';
-import type {DemoTransform, ApiObject} from '../../scripts/demo/objects.ts';
+import type {ApiObject, DemoTransform} from '../../scripts/demo/objects.ts';
 import {readRecording} from '../../scripts/demo/recording.ts';
 import {adaptBody, getRevisionLabel} from '../../scripts/demo/records.ts';
 import {demoReleases} from '../../scripts/demo/releases.ts';

@@ -1,5 +1,5 @@
-import type {Result} from '../../source/core/problem/problem.ts';
-import type {AsyncTask} from '../../source/ports/step.ts';
+import type {AsyncTask} from '../../source/shared/progress.ts';
+import type {Result} from '../../source/shared/result.ts';
 
 /** Runs a use case to its end and gives its result. */
 export const drain = async <T>(steps: AsyncTask<T>): Promise<Result<T>> => {

@@ -2,12 +2,12 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {runbookRules} from '../../source/core/runbook/rows.ts';
-import type {Session} from '../../source/ports/session.ts';
-import {listReleases} from '../../source/use-cases/list-releases.ts';
-import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {triageRelease} from '../../source/use-cases/triage-release.ts';
-import {composed} from '../build/session-options.ts';
+import {listReleases} from '../../source/session/list-releases.ts';
+import {loadHistory} from '../../source/session/load-history.ts';
+import type {Session} from '../../source/session/types.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import {runbookRules} from '../../source/triage/rules/registry.ts';
+import {composed} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');

@@ -2,11 +2,11 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {explainLog} from '../../source/core/explain/explain-log.ts';
-import type {Triage} from '../../source/core/runbook/types.ts';
-import {loadHistory} from '../../source/use-cases/load-history.ts';
-import {triageRelease} from '../../source/use-cases/triage-release.ts';
-import {composed} from '../build/session-options.ts';
+import {explainLog} from '../../source/explain/explain-log.ts';
+import {loadHistory} from '../../source/session/load-history.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import type {Triage} from '../../source/triage/types.ts';
+import {composed} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');

@@ -1,11 +1,11 @@
 /** What is recommended for each recorded lock, failed rollback and cut off operation of both majors: which way, to which revision, and why not to a newer one. */
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {LockVerdict} from '../../source/core/ledger/types.ts';
-import type {OptionId, Risk, Triage} from '../../source/core/runbook/types.ts';
-import {triageRelease} from '../../source/use-cases/triage-release.ts';
-import {composed} from '../build/session-options.ts';
-import {demoSession} from '../drive/demo-session.ts';
+import type {LockVerdict} from '../../source/release/history/types.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import type {OptionId, Risk, Triage} from '../../source/triage/types.ts';
+import {composed} from '../support/builders/session-options.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
 import {valueOf} from './value-of.ts';
 
 const {signal} = new AbortController();

@@ -2,10 +2,10 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {runbookRules} from '../../source/core/runbook/rows.ts';
-import {situations} from '../build/situations.ts';
+import {runbookRules} from '../../source/triage/rules/registry.ts';
 import {majors} from '../cluster/harness/trial.ts';
 import {incidents} from '../cluster/incidents/all.ts';
+import {situations} from '../support/builders/situations.ts';
 
 /** Situations that one major cannot get into. */
 const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {

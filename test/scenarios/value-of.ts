@@ -1,4 +1,4 @@
-import type {AsyncTask} from '../../source/ports/step.ts';
+import type {AsyncTask} from '../../source/shared/progress.ts';
 import {drain} from './drain.ts';
 
 /** Runs a use case to its end and gives its value; a problem is thrown, since a test that does not expect one is wrong. */

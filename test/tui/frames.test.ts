@@ -1,10 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import {getDisplayWidth} from '../../source/core/text/width.ts';
-import type {TerminalSize} from '../../source/tui/state/size.ts';
-import {demoSession} from '../drive/demo-session.ts';
-import {open} from '../drive/drive.ts';
-import {keptFrame} from '../drive/golden.ts';
-import {walk} from '../drive/walk.ts';
+import {getDisplayWidth} from '../../source/shared/text-layout.ts';
+import type {TerminalSize} from '../../source/tui/state/environment.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
+import {open} from '../support/ui/drive.ts';
+import {keptFrame} from '../support/ui/golden.ts';
+import {walk} from '../support/ui/walk.ts';
 
 const framesOf = async (size: TerminalSize): Promise<ReadonlyMap<string, string>> => {
 	const {session, clock} = await demoSession();

@@ -1,15 +1,15 @@
 import {describe, expect, it} from 'vitest';
-import {resolveManifestObjects} from '../../source/core/manifest/objects.ts';
-import {splitManifest} from '../../source/core/manifest/split.ts';
-import {parseObjectDump} from '../../source/core/object/read-objects.ts';
-import {decodeRecord} from '../../source/core/record/decode-record.ts';
-import type {JsonValue} from '../../source/core/record/types.ts';
+import {resolveManifestObjects} from '../../source/manifest/objects.ts';
+import {splitManifest} from '../../source/manifest/split.ts';
+import {parseObjectDump} from '../../source/release/input/read-objects.ts';
+import {decodeRecord} from '../../source/release/record/decode-record.ts';
+import type {JsonValue} from '../../source/shared/json.ts';
 import type {ReleaseTab} from '../../source/tui/state/intent.ts';
-import {demoSession} from '../drive/demo-session.ts';
-import {open, type Driver} from '../drive/drive.ts';
-import {leaksIn} from '../plant/leaks.ts';
-import {plantedOutput} from '../plant/manifest.ts';
-import {plantedObject} from '../plant/release.ts';
+import {leaksIn} from '../support/secrets/leaks.ts';
+import {plantedOutput} from '../support/secrets/manifest.ts';
+import {plantedObject} from '../support/secrets/release.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
+import {open, type Driver} from '../support/ui/drive.ts';
 
 const planted = ['superseded', 'failed'].map((status, index) => parseObjectDump(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!);
 

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import type {Redactor} from '../../source/core/redact/redactor.ts';
-import type {SafeText} from '../../source/core/text/shown.ts';
-import {createModelSanitizer} from '../../source/tui/show.ts';
+import type {Redactor} from '../../source/redact/types.ts';
+import type {SafeText} from '../../source/shared/safe-text.ts';
+import {createModelSanitizer} from '../../source/tui/frame-model.ts';
 
 const nothing = (): void => {
 	// It knows its word already.

@@ -1,13 +1,124 @@
-import {defineValueFlag, defineBooleanFlag} from '../../core/command/flags.ts';
-import {isResourceAddress} from '../../core/plan/adopt/parse-object.ts';
-import type {AdoptOptions, AdoptPlan} from '../../core/plan/adopt/types.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {formatCount} from '../../core/text/plural.ts';
-import {readAdoptSources, type AdoptSources, type AdoptSourceOptions} from '../../use-cases/adopt/read-sources.ts';
-import {executeAdopt} from '../../use-cases/execute-adopt.ts';
-import {forwardProgress} from '../../use-cases/progress.ts';
-import {planAdopt} from '../../use-cases/rehearse-adopt.ts';
+import {isResourceAddress} from '../../manifest/address.ts';
+import {buildHistory} from '../../release/history/build.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import type {ReleaseQuery} from '../../session/find-release.ts';
+import {identifyCluster} from '../../session/identity.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
+import {formatCount} from '../../shared/format.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect.ts';
 import type {Action} from '../action.ts';
+import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
+import {finishPlanning} from '../preflight/collect.ts';
+import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {createPatchWriteSource} from '../writes/apply.ts';
+import {executeWrites} from '../writes/execute.ts';
+import type {WriteOutcome} from '../writes/outcome.ts';
+import {buildAdoptPlan} from './plan.ts';
+import {readAdoptionResources} from './read-objects.ts';
+import {readAdoptSources, type AdoptSourceOptions, type AdoptSources} from './sources.ts';
+import type {AdoptFacts, AdoptOptions, AdoptPlan} from './types.ts';
+
+/** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
+type AdoptInput = ReleaseQuery & AdoptOptions & {
+	readonly sources: AdoptSources;
+	/** Blocker codes that the user acknowledged. */
+	readonly acknowledge: readonly string[];
+};
+
+type AdoptingRelease = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
+
+/** A missing release is not an error, because resources can be adopted before the first install. */
+const resolveAdoptingRelease = (read: Result<ReleaseFacts>, {location, driver}: Session, {namespace, name}: ReleaseQuery): Result<AdoptingRelease> => {
+	if (read.ok) {
+		const {facts, history} = read.value;
+		return ok({
+			history,
+			owners: facts.owners,
+			lock: facts.lock,
+			hint: null,
+		});
+	}
+
+	return read.problem.code === 'not-found' ? ok({...createEmptyAdoptingRelease({namespace: namespace ?? location.namespace, name}, driver ?? 'secret'), hint: getOtherNamespaceHint(read.problem)}) : read;
+};
+
+const createEmptyAdoptingRelease = ({namespace, name}: ReleaseQuery, driver: 'secret' | 'configmap'): Omit<AdoptingRelease, 'hint'> => ({
+	history: buildHistory({
+		namespace, name, revision: null, driver,
+	}, []),
+	owners: [],
+	lock: null,
+});
+
+/** Returns the `not-found` hint only if it points to a release in another namespace. */
+const getOtherNamespaceHint = ({hint}: AppError): string | null => hint?.startsWith('Namespace') === true ? hint : null;
+
+/**
+ * Plans adding or removing Helm ownership metadata, based on the release records and live resources. Makes no changes.
+ */
+export async function * planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
+	const {namespace, name, direction, keep, sources, acknowledge} = input;
+	const cachedSession = createCachedSession(session);
+	const read = resolveAdoptingRelease(yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession)), session, {namespace, name});
+	if (!read.ok) {
+		return read;
+	}
+
+	const {hint, ...release} = read.value;
+	const targetRelease = {namespace: release.history.release.namespace ?? session.location.namespace, name};
+	yield createProgressStep('checking resource ownership');
+	const objects = await readAdoptionResources(cachedSession, sources.wanted, {history: release.history, ownRelease: targetRelease}, signal);
+	const cluster = await identifyCluster(session, targetRelease.namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	const {backend, readOnly, clientDead, config, connectionFlags} = session;
+	const facts: AdoptFacts = {
+		...release,
+		direction,
+		keep,
+		objects: objects.objects,
+		uncheckedNamespaces: objects.uncheckedNamespaces,
+		remarks: [
+			...hint === null ? [] : [hint],
+			...objects.missing === 0 ? [] : [`${formatCount(objects.missing, 'resource')} in the manifest ${objects.missing === 1 ? 'does' : 'do'} not exist yet. Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`],
+			...sources.remarks,
+		],
+		denied: [],
+		clientDead,
+		cluster: cluster.value,
+		protection: config.protection,
+		acknowledge,
+		connectionFlags,
+		backend,
+		readOnly,
+	};
+	return finishPlanning(await addPermissionBlockers(cachedSession, buildAdoptPlan(facts), denied => buildAdoptPlan({...facts, denied}), signal), signal);
+}
+
+/** A confirmed adoption plan and the inputs needed to rebuild it. */
+type AdoptExecution = AdoptOptions & {readonly plan: Plan; readonly sources: AdoptSources};
+
+export async function * executeAdopt(session: Session, {plan, sources, direction, keep}: AdoptExecution, signal: AbortSignal): AsyncTask<WriteOutcome> {
+	const {release: {namespace, name}} = plan;
+	const acknowledge = getAcknowledgedCodes(plan);
+	return yield * executeWrites(session, {
+		plan,
+		replan: replanSignal => planAdopt(session, {
+			namespace,
+			name,
+			direction,
+			keep,
+			sources,
+			acknowledge,
+		}, replanSignal),
+		source: createPatchWriteSource(session.maxDecodedBytes),
+	}, signal);
+}
 
 type AdoptRequest = AdoptOptions & Pick<AdoptSourceOptions, 'objects' | 'manifest' | 'log'> & {readonly kind: 'adopt'};
 

@@ -1,10 +1,97 @@
-import {fixCodes, type FixCode} from '../../core/command/fix-codes.ts';
-import {defineChoiceFlag, defineValueFlag, defineBooleanFlag, type Flag, type FlagValues} from '../../core/command/flags.ts';
-import type {RepairOptions} from '../../core/plan/repair/types.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {executeRepair} from '../../use-cases/execute-repair.ts';
-import {planRepair} from '../../use-cases/rehearse-repair.ts';
+import type {BackupFile} from '../../audit/types.ts';
+import {fixCodes, type FixCode} from '../../helm/command.ts';
+import type {History} from '../../release/history/types.ts';
+import {loadHistoryOrEmpty} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineChoiceFlag, defineValueFlag, type Flag, type FlagValues} from '../../shared/flags.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import type {RepairOptions} from '../../triage/repairs/offer.ts';
 import type {Action} from '../action.ts';
+import {getAcknowledgedCodes, getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import {createPatchWriteSource, type WriteSource} from '../writes/apply.ts';
+import {executeWrites} from '../writes/execute.ts';
+import type {WriteOutcome} from '../writes/outcome.ts';
+import {planRepair, readJobLogs} from './collect.ts';
+import {buildRevisionRecord} from './removed-apis.ts';
+
+/** `maxBytes` limits the decompressed size of a release record. */
+type RepairSourceOptions = {readonly history: History; readonly now: number; readonly maxBytes: number};
+
+/**
+ * Applies the plan's field changes. A new revision is copied from the revision in the `from` value of its `version`
+ * change.
+ */
+const createRepairWriteSource = ({history, now, maxBytes}: RepairSourceOptions): WriteSource => ({
+	...createPatchWriteSource(maxBytes),
+	saved(patch) {
+		const from = patch.changes.find(({path}) => path === 'version')?.from;
+		const source = history.revisions.find(({revision, record}) => revision === from && record.decoded?.ok === true);
+		if (source === undefined) {
+			return fail('moved', `Cannot create ${patch.object}: its source revision no longer exists.`, 'The record was not created. Reload the release and try again.');
+		}
+
+		const created = buildRevisionRecord(source.record, patch, now);
+		return created.ok ? ok(created.record) : fail('action-failed', `${patch.object} would be ${created.bytes} bytes, which exceeds the API server's size limit.`, 'The record was not created.');
+	},
+});
+
+const logBackupLimits = {lines: 100_000, bytes: 1024 * 1024};
+
+/**
+ * Pod and container names cannot contain `_`, so the file name is unambiguous and cannot collide with a saved record or
+ * resource.
+ */
+const formatLogBackupName = (pod: string, container: string): string => `_log_${pod}_${container}.txt`;
+
+/**
+ * Returns backup files with the logs of the Jobs that a plan deletes. Fails with `forbidden` if a log is unreadable,
+ * unless the user acknowledged that.
+ */
+const collectJobLogBackups = async ({cluster}: Pick<Session, 'cluster'>, plan: Plan, signal: AbortSignal): Promise<Result<readonly BackupFile[]>> => {
+	const files: BackupFile[] = [];
+	const isAcknowledged = plan.reasons.some(({code, acknowledged}) => code === 'log-unread' && acknowledged) && getUnacknowledgedBlockers(plan).length === 0;
+	for (const {patch} of plan.steps) {
+		if (cluster === null || patch?.subject !== 'object' || patch.operation !== 'delete' || patch.target.kind !== 'Job') {
+			continue;
+		}
+
+		const {logs, isUnreadable: hasReadError} = await readJobLogs(cluster, patch.target, logBackupLimits, signal);
+		if (hasReadError && !isAcknowledged) {
+			return fail('forbidden', `Cannot back up the logs of ${patch.object}: they are no longer readable.`, 'Nothing was deleted. Review the updated plan.');
+		}
+
+		files.push(...logs.map(({pod, container, text}) => ({name: formatLogBackupName(pod, container), content: text})));
+	}
+
+	return ok(files);
+};
+
+/** A confirmed repair plan and the options needed to rebuild it. */
+type RepairExecution = {readonly plan: Plan; readonly choice: RepairOptions};
+
+export async function * executeRepair(session: Session, {plan, choice}: RepairExecution, signal: AbortSignal): AsyncTask<WriteOutcome> {
+	const {release: {namespace, name}} = plan;
+	const acknowledge = getAcknowledgedCodes(plan);
+	const loaded = yield * loadHistoryOrEmpty(session, plan.release, signal);
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	// Reloading the history is safe because each record is verified against the plan before it is written.
+	const source = createRepairWriteSource({history: loaded.value, now: session.clock.now(), maxBytes: session.maxDecodedBytes});
+	return yield * executeWrites(session, {
+		plan,
+		replan: replanSignal => planRepair(session, {
+			namespace,
+			name,
+			choice,
+			acknowledge,
+		}, replanSignal),
+		source,
+		beside: async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal),
+	}, signal);
+}
 
 type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairOptions};
 

@@ -1,11 +1,89 @@
-import {parseRevision, defineValueFlag} from '../../core/command/flags.ts';
-import type {RollbackPlan} from '../../core/plan/types.ts';
-import type {PolicyFlags} from '../../core/policy/policy.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {executeRollback} from '../../use-cases/execute-rollback.ts';
-import {planRollback} from '../../use-cases/rehearse-rollback.ts';
+import {describeExpiredTimeout} from '../../config/describe-policy.ts';
+import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
+import {describeCurrentReleaseState} from '../../session/journal.ts';
+import type {Session} from '../../session/types.ts';
+import {defineValueFlag, parseRevision} from '../../shared/flags.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
-import {getPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {findConcurrentlyCompletedOperations, findConcurrentStatusChanges, findRollbackRevision, findWritesBeforeRollback, findWritesDuringRollback} from '../execute/concurrent-writes.ts';
+import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
+import {executeHelm} from '../execute/helm.ts';
+import {getAcknowledgedCodes, type RollbackPlan} from '../plan/types.ts';
+import {getPolicyFlags as policyFlagsGetPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {planRollback} from './collect.ts';
+
+/** A rollback succeeded if the revision it created is the latest and is deployed. */
+export const didRollbackSucceed = ({plan, after}: RollbackOutcome): boolean => {
+	const rollbackRevision = after === null ? null : findRollbackRevision(plan, after);
+	return rollbackRevision?.status === 'deployed' && after?.believed.last === rollbackRevision.revision;
+};
+
+export const describeRollbackSuccess = ({plan, after, revision, strangers: concurrentWrites, backup}: RollbackOutcome): readonly string[] => [
+	...after === null ? [] : describeCurrentReleaseState(after),
+	`${revision === null || revision === after?.believed.last ? 'It' : `Revision ${revision}`} is a rollback to revision ${plan.to} and can only be reversed by another upgrade or rollback.`,
+	...concurrentWrites.map(({what: message}) => message),
+	...backup === null ? [] : [`The previous release records are backed up in ${backup}.`],
+];
+
+export const describeRollbackFailure = (outcome: RollbackOutcome): string => {
+	const {exitCode, after, strangers: concurrentWrites, plan, output} = outcome;
+	const summary = exitCode === 0
+		? `Helm reported rolling back ${plan.release.name}, but the release records do not confirm it.`
+		: `The rollback of ${plan.release.name} to revision ${plan.to} failed: ${describeHelmExit(outcome)}`;
+	const cause = exitCode === 0 ? null : describeExpiredTimeout(plan.policy, output.lines.join('\n'));
+	return [summary, ...cause === null ? [] : [cause], ...after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after), ...concurrentWrites.map(({what: message}) => message)].join('\n');
+};
+
+export const formatRollbackFailureHint = ({plan, backup, after}: RollbackOutcome): string => {
+	const {namespace, name} = plan.release;
+	const unstarted = after !== null && findRollbackRevision(plan, after) === null;
+	return [
+		unstarted ? 'Helm did not create a revision.' : 'Some resources may have changed: Helm keeps patching the others when one is rejected.',
+		`Run \`helm-triage triage ${namespace === null ? '' : `${namespace}/`}${name}\` for next steps.`,
+		...backup === null ? [] : [`The previous release records are backed up in ${backup}.`],
+	].join(' ');
+};
+
+/** Evaluates a rollback by the revision that it created. */
+const rollbackEvaluator: HelmResultEvaluator<RollbackPlan> = {
+	atFirstWrite: findWritesBeforeRollback,
+	afterwards: (plan, before, after) => ({
+		revision: findRollbackRevision(plan, after)?.revision ?? null,
+		strangers: [...findWritesDuringRollback(plan, after), ...findConcurrentStatusChanges(before, after), ...findConcurrentlyCompletedOperations(plan, before, after)],
+	}),
+	hasSucceeded: didRollbackSucceed,
+	alive: ({before, after}) => after === null ? [] : findConcurrentStatusChanges(before, after),
+	describeSuccess: describeRollbackSuccess,
+	describeFailure: describeRollbackFailure,
+	failureHint: formatRollbackFailureHint,
+	wasDone: ({to}) => `The rollback to revision ${to} completed`,
+};
+
+type RollbackExecution = {readonly plan: RollbackPlan};
+
+/**
+ * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same target, acknowledgements and
+ * flags.
+ */
+export async function * executeRollback(session: Session, {plan}: RollbackExecution, signal: AbortSignal): AsyncTask<RollbackOutcome> {
+	const {release: {namespace, name}, to, policy} = plan;
+	const acknowledge = getAcknowledgedCodes(plan);
+	const flags = getPolicyFlags(policy);
+	return yield * executeHelm(session, {
+		plan,
+		replan: replanSignal => planRollback(session, {
+			namespace,
+			name,
+			to,
+			acknowledge,
+			flags,
+		}, replanSignal),
+		evaluator: rollbackEvaluator,
+		pollIntervalMs: 1000,
+		inspectResult: null,
+	}, signal);
+}
 
 export type RollbackRequest = {
 	readonly kind: 'rollback';
@@ -29,13 +107,13 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		'To roll back several releases in dependency order, use `group rollback`.',
 		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
-	flags: [defineValueFlag('revision N', 'text', 'the revision to roll back to'), ...getPolicyFlags('rollback')],
+	flags: [defineValueFlag('revision N', 'text', 'the revision to roll back to'), ...policyFlagsGetPolicyFlags('rollback')],
 	target: 'revision',
 	maxPositionals: 1,
 	key: {key: 'R', label: 'plan a rollback', hint: 'roll back', opens: {kind: 'plan', request: {kind: 'rollback', to: null}}},
 	group: {
 		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
-		flags: getPolicyFlags('rollback'),
+		flags: policyFlagsGetPolicyFlags('rollback'),
 		forMember: (request, {to}) => ({...request, to}),
 		execute: executeRollback,
 	},

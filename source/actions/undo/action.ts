@@ -1,7 +1,116 @@
-import type {UndoPlan} from '../../core/plan/undo/undo-plan.ts';
-import {ok, type Result} from '../../core/problem/problem.ts';
-import {executeUndo, planUndo} from '../../use-cases/undo.ts';
+import type {ReleaseRecord, ReleaseReference} from '../../release/history/types.ts';
+import {parseBackup, type Backup} from '../../session/backups.ts';
+import {identifyCluster} from '../../session/identity.ts';
+import {decodeBackupRecords} from '../../session/journal.ts';
+import {loadHistoryOrEmpty} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
+import {getAcknowledgedCodes} from '../plan/types.ts';
+import {finishPlanning, readResourcesByAddress} from '../preflight/collect.ts';
+import {addPermissionBlockers} from '../preflight/permissions.ts';
+import type {WriteSource} from '../writes/apply.ts';
+import {executeWrites} from '../writes/execute.ts';
+import type {WriteOutcome} from '../writes/outcome.ts';
+import {getPatchRecordName} from '../writes/plan.ts';
+import {buildUndoPlan, type UndoFacts, type UndoPlan} from './plan.ts';
+
+type UndoInput = {readonly id: string; readonly acknowledge: readonly string[]};
+
+type DecodedBackup = {readonly backup: Backup; readonly records: readonly ReleaseRecord[]};
+
+const readDecodedBackup = async (session: Session, id: string): Promise<Result<DecodedBackup>> => {
+	const read = await session.files.readBackup(id);
+	const saved = read.ok ? parseBackup(id, read.value) : read;
+	return saved.ok ? ok({backup: saved.value, records: decodeBackupRecords(session, saved.value)}) : saved;
+};
+
+const getBackupRelease = ({release: {namespace, name, driver}}: Backup['plan']): ReleaseReference => ({
+	namespace,
+	name,
+	revision: null,
+	driver: driver === 'configmap' ? 'configmap' : 'secret',
+});
+
+/** Reads the current state of the resources that the backed-up action modified. */
+const readUndoTargets = async ({cluster, redactor}: Session, {plan: {writes}}: Backup, signal: AbortSignal): Promise<UndoFacts['live']> => {
+	const targets = new Map(writes.flatMap(patch => patch.subject === 'object' ? [[patch.object, {...patch.target, address: patch.object}] as const] : [])).values().toArray();
+	return cluster === null || targets.length === 0 ? new Map() : readResourcesByAddress(targets, cluster, redactor, signal);
+};
+
+/**
+ * Plans reverting the changes that an action made to release records and resources, using its backup. Makes no changes.
+ * Errors: `not-found` for an unknown backup, `input-unreadable` for an incomplete one, and read errors.
+ */
+export async function * planUndo(session: Session, {id, acknowledge}: UndoInput, signal: AbortSignal): AsyncTask<UndoPlan> {
+	const read = await readDecodedBackup(session, id);
+	if (!read.ok) {
+		return read;
+	}
+
+	const {backup, records} = read.value;
+	const history = yield * loadHistoryOrEmpty(session, getBackupRelease(backup.plan), signal);
+	if (!history.ok) {
+		return history;
+	}
+
+	yield createProgressStep('identifying the cluster');
+	const cluster = await identifyCluster(session, backup.plan.release.namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	const bodies = new Map(records.flatMap(({object, decoded}) => {
+		const release = decoded?.release ?? null;
+		return release === null ? [] : [[object.name, release.json] as const];
+	}));
+	const {config: {protection}, backend, readOnly} = session;
+	const facts: UndoFacts = {
+		backup,
+		bodies,
+		live: await readUndoTargets(session, backup, signal),
+		denied: [],
+		history: history.value,
+		cluster: cluster.value,
+		protection,
+		acknowledge,
+		backend,
+		readOnly,
+	};
+	return finishPlanning(await addPermissionBlockers(session, buildUndoPlan(facts), denied => buildUndoPlan({...facts, denied}), signal), signal);
+}
+
+/** Restores the backed-up release records byte for byte. */
+const createBackupWriteSource = ({records}: Backup): WriteSource => {
+	const find = (object: string): Result<Backup['records'][number]> => {
+		const saved = records.find(record => record.object.name === getPatchRecordName({object}));
+		return saved === undefined ? fail('input-unreadable', `The backup does not contain release record ${object}.`) : ok(saved);
+	};
+
+	return {
+		contentOf({object}) {
+			const saved = find(object);
+			if (!saved.ok) {
+				return saved;
+			}
+
+			const {payload, object: {labels}} = saved.value;
+			return payload === null ? fail('input-unreadable', `Release record ${object} in the backup has no payload.`) : ok({payload, labels});
+		},
+		saved: ({object}) => find(object),
+	};
+};
+
+export async function * executeUndo(session: Session, {id, plan}: {readonly id: string; readonly plan: UndoPlan}, signal: AbortSignal): AsyncTask<WriteOutcome> {
+	const read = await readDecodedBackup(session, id);
+	if (!read.ok) {
+		return read;
+	}
+
+	const acknowledge = getAcknowledgedCodes(plan);
+	return yield * executeWrites(session, {plan, replan: replanSignal => planUndo(session, {id, acknowledge}, replanSignal), source: createBackupWriteSource(read.value.backup)}, signal);
+}
 
 type UndoRequest = {readonly kind: 'undo'; readonly backup: string};
 

@@ -1,11 +1,121 @@
-import {defineBooleanFlag, type Flag} from '../../core/command/flags.ts';
-import {isCancelUninstallPlan, type CancelUninstallPlan, type UninstallPlan} from '../../core/plan/uninstall/types.ts';
-import type {PolicyFlags} from '../../core/policy/policy.ts';
-import {fail, ok, type Result} from '../../core/problem/problem.ts';
-import {executeCancelUninstall, executeUninstall} from '../../use-cases/execute-uninstall.ts';
-import {planCancelUninstall, planUninstall} from '../../use-cases/rehearse-uninstall.ts';
+import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
+import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, type Flag} from '../../shared/flags.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {Action} from '../action.ts';
-import {getPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import type {RemainingResource} from '../execute/helm-outcome.ts';
+import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
+import {getAcknowledgedCodes, type PlannedObject} from '../plan/types.ts';
+import {getPolicyFlags as policyFlagsGetPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {createPatchWriteSource} from '../writes/apply.ts';
+import {executeWrites} from '../writes/execute.ts';
+import type {WriteOutcome} from '../writes/outcome.ts';
+import {planCancelUninstall, planUninstall} from './collect.ts';
+import {shouldWaitForDeletion, uninstallEvaluator} from './outcome.ts';
+import {isCancelUninstallPlan, type CancelUninstallPlan, type UninstallOutcome, type UninstallPlan} from './types.ts';
+
+/** Pods typically take 30 seconds to terminate, and the resources they use are deleted after that. */
+const deletionTimeoutSeconds = 60;
+
+const deletionPollIntervalSeconds = 2;
+
+const parsePlannedResourceName = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
+	const parts = address.split('/');
+	return {
+		apiVersion,
+		kind,
+		namespace: parts.length > 2 ? parts[1]! : null,
+		name: parts.at(-1)!,
+	};
+};
+
+/**
+ * A recreated resource (different UID) counts as deleted. An unreadable one counts as remaining, because its deletion
+ * is unconfirmed.
+ */
+const findRemainingResources = async (cluster: Cluster, objects: readonly PlannedObject[], signal: AbortSignal): Promise<readonly RemainingResource[]> => {
+	const responses = await cluster.read(objects.map(object => parsePlannedResourceName(object)), signal);
+	return objects.flatMap((object, index): RemainingResource[] => {
+		const response = responses[index];
+		if (response?.ok !== true) {
+			return response?.problem.code === 'not-found' ? [] : [{address: object.address, deletedAt: null, finalizers: []}];
+		}
+
+		const live = response.value.found === 'here' ? response.value.value : null;
+		if (live === null || (object.uid !== null && parseLiveObjectMetadata(live)?.uid !== object.uid)) {
+			return [];
+		}
+
+		const deletion = getPendingDeletion(live);
+		return [{address: object.address, deletedAt: deletion?.since ?? null, finalizers: deletion?.finalizers ?? []}];
+	});
+};
+
+/**
+ * Polls for up to a minute until the uninstalled resources are deleted, or checks once if Helm failed. Does not wait
+ * for resources whose stuck finalizer the user acknowledged. Aborting ends the wait but still reports the remaining
+ * resources.
+ */
+async function * waitForResourceDeletion(session: Session, checked: UninstallOutcome, signal: AbortSignal): HelmRunSteps<UninstallPlan, UninstallOutcome> {
+	const {cluster, clock} = session;
+	const {plan, exitCode} = checked;
+	const deletions = plan.objects.filter(({change}) => change === 'delete');
+	if (cluster === null || deletions.length === 0) {
+		return {...checked, left: []};
+	}
+
+	const {signal: neverAbortedSignal} = new AbortController();
+	for (let elapsedSeconds = 0; ; elapsedSeconds += deletionPollIntervalSeconds) {
+		const remaining = await findRemainingResources(cluster, deletions, neverAbortedSignal);
+		const isDone = exitCode !== 0 || signal.aborted || elapsedSeconds >= deletionTimeoutSeconds || !remaining.some(object => shouldWaitForDeletion(plan, object));
+		if (isDone) {
+			return {...checked, left: remaining};
+		}
+
+		yield {kind: 'partial', value: {...checked, left: remaining}};
+		yield {kind: 'progress', what: 'waiting for resources to be deleted (seconds)', done: elapsedSeconds, total: deletionTimeoutSeconds};
+		await clock.sleep(deletionPollIntervalSeconds * 1000, signal);
+	}
+}
+
+/**
+ * Runs a confirmed uninstall after checking that the plan is still current. Once Helm exits, waits up to a minute for
+ * the resources to be deleted.
+ */
+export async function * executeUninstall(session: Session, {plan}: {readonly plan: UninstallPlan}, signal: AbortSignal): AsyncTask<UninstallOutcome> {
+	const {release: {namespace, name}, keepHistory, policy} = plan;
+	const acknowledge = getAcknowledgedCodes(plan);
+	const flags = getPolicyFlags(policy);
+	return yield * executeHelm(session, {
+		plan,
+		replan: replanSignal => planUninstall(session, {
+			namespace,
+			name,
+			keepHistory,
+			acknowledge,
+			flags,
+		}, replanSignal),
+		evaluator: uninstallEvaluator,
+		pollIntervalMs: 200,
+		inspectResult: waitForResourceDeletion,
+	}, signal);
+}
+
+/** Reverts an incomplete uninstall by editing the release record. */
+export async function * executeCancelUninstall(session: Session, {plan}: {readonly plan: CancelUninstallPlan}, signal: AbortSignal): AsyncTask<WriteOutcome> {
+	const {release: {namespace, name}} = plan;
+	const acknowledge = getAcknowledgedCodes(plan);
+	return yield * executeWrites(session, {
+		plan,
+		replan: replanSignal => planCancelUninstall(session, {namespace, name, acknowledge}, replanSignal),
+		source: createPatchWriteSource(session.maxDecodedBytes),
+	}, signal);
+}
 
 type UninstallRequest = {
 	readonly kind: 'uninstall';
@@ -19,7 +129,7 @@ type UninstallRequest = {
 
 const helmUninstallFlags: readonly Flag[] = [
 	defineBooleanFlag('keep-history', 'keep the release history, so the release can be rolled back and its name stays in use'),
-	...getPolicyFlags('uninstall'),
+	...policyFlagsGetPolicyFlags('uninstall'),
 ];
 
 export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstallPlan> = {

@@ -1,17 +1,15 @@
-import type {FlagValues} from '../../core/command/flags.ts';
-import {buildReleaseRows} from '../../core/ledger/group-releases.ts';
-import {parseRecordName} from '../../core/object/record-name.ts';
-import type {StoredObject} from '../../core/object/stored-object.ts';
-import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import type {SafeText} from '../../core/text/shown.ts';
-import {releaseParts} from '../../use-cases/show-part.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import {buildReleaseRows} from '../../release/history/summaries.ts';
+import {parseRecordName} from '../../release/record/storage-object.ts';
+import {releaseParts} from '../../session/show-part.ts';
+import type {FlagValues} from '../../shared/flags.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
+import type {SafeText} from '../../shared/safe-text.ts';
 import type {CliRuntime} from '../call.ts';
-import type {Command, Flag} from '../command.ts';
-import {globalFlags} from '../parse/global-flags.ts';
-import {findFlag, findFlagAwaitingValue, getLongFlagNames, parseFlags, splitCommand} from '../parse/parse-flags.ts';
-import {parseReleaseArgument} from '../parse/release-name.ts';
-import {parseSessionOptions} from '../parse/session-options.ts';
-import {listCommandNames, loadCommand, type CommandRegistry} from '../registry.ts';
+import {listCommandNames, loadCommand, type Command, type CommandRegistry, type Flag} from '../command.ts';
+import {parseReleaseArgument} from '../parse/arguments.ts';
+import {findFlag, findFlagAwaitingValue, getLongFlagNames, parseFlags, splitCommand} from '../parse/flags.ts';
+import {globalFlags, parseSessionOptions} from '../parse/global-flags.ts';
 import {getCommandFlags} from '../usage.ts';
 
 /** Printed instead of candidates when the shell should complete file names. */
@@ -170,7 +168,7 @@ const completeArgument = async (placeholder: string, request: CompletionRequest)
 		}
 
 		case 'RULE': {
-			const {runbookRules: rows} = await import('../../core/runbook/rows.ts');
+			const {runbookRules: rows} = await import('../../triage/rules/registry.ts');
 			return rows.map(({id}) => id);
 		}
 

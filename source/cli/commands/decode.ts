@@ -1,25 +1,22 @@
-import {defineValueFlag, defineBooleanFlag} from '../../core/command/flags.ts';
-import {getRecordReleaseName} from '../../core/ledger/identity.ts';
-import {buildHistory} from '../../core/ledger/read-history.ts';
-import type {History} from '../../core/ledger/types.ts';
-import {parseRecordName} from '../../core/object/record-name.ts';
-import {fail, ok, type ExitCode, type AppError, type Result} from '../../core/problem/problem.ts';
-import {saveRecordsHint} from '../../core/record/parse-input.ts';
-import {formatSafeCount} from '../../core/text/plural.ts';
-import {safeText} from '../../core/text/shown.ts';
-import type {Session} from '../../ports/session.ts';
-import {failUnreadableRevision} from '../../use-cases/choose-revision.ts';
-import {extractReleaseToDirectory} from '../../use-cases/decode-extract.ts';
-import {decodeFile, decodeRecordByName, type DecodedFile, type LocalSession} from '../../use-cases/decode-file.ts';
-import {readRevisionPart, releaseParts, type ReleasePart} from '../../use-cases/show-part.ts';
+import {extractReleaseToDirectory} from '../../release/extract.ts';
+import {buildHistory} from '../../release/history/build.ts';
+import {getRecordReleaseName} from '../../release/history/identity.ts';
+import type {History} from '../../release/history/types.ts';
+import {saveRecordsHint} from '../../release/input/parse-input.ts';
+import {parseRecordName} from '../../release/record/storage-object.ts';
+import {decodeFile, decodeRecordByName, type DecodedFile, type LocalSession} from '../../session/decode-file.ts';
+import {failUnreadableRevision} from '../../session/load-history.ts';
+import {readRevisionPart, releaseParts, type ReleasePart} from '../../session/show-part.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
+import {formatSafeCount} from '../../shared/format.ts';
+import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
+import {safeText} from '../../shared/safe-text.ts';
 import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {checkArgumentCount} from '../parse/words.ts';
-import {serializeDecodedRecords} from './decode/json.ts';
-import {formatDecodedRecords} from './decode/text.ts';
-import {recordRevealInJournal} from './show/journal-reveal.ts';
-import {parseRecordPart} from './show/parse-part.ts';
-import {printRecordPart as printPart} from './show/print-part.ts';
+import {parseRecordPart, printRecordPart as printPart, recordRevealInJournal} from '../output/record-part.ts';
+import {formatDecodedRecords, serializeDecodedRecords} from '../output/records.ts';
+import {checkArgumentCount} from '../parse/arguments.ts';
 
 export const decodeCommand: Command = {
 	name: 'decode',

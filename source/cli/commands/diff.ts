@@ -1,14 +1,86 @@
-import {parseRevision, defineBooleanFlag} from '../../core/command/flags.ts';
-import {hasDifferences} from '../../core/diff/summary.ts';
-import {formatRevisionDiff} from '../../core/diff/tell.ts';
-import type {RevisionDiff} from '../../core/diff/types.ts';
-import {fail, ok, type ExitCode, type AppError, type Result} from '../../core/problem/problem.ts';
-import type {Redactor} from '../../core/redact/redactor.ts';
-import {compareRevisions, type CompareQuery} from '../../use-cases/compare-revisions.ts';
+import {compareRevisions, type CompareQuery} from '../../diff/collect.ts';
+import {createObjectDiffRedactor, createValuesDiffRedactor, formatDiffSummary, formatRevisionDiff, type RedactedChange} from '../../diff/format.ts';
+import {hasDifferences} from '../../diff/summary.ts';
+import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff} from '../../diff/types.ts';
+import type {ChartIdentity} from '../../helm/types.ts';
+import type {Redactor} from '../../redact/types.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {defineBooleanFlag, parseRevision} from '../../shared/flags.ts';
+import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import type {StyledLine} from '../../shared/styled-line.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
-import {serializeRevisionDiff} from './diff/json.ts';
-import {formatDiffOutput} from './diff/text.ts';
+import {renderStyledLines} from '../output/color.ts';
+import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
+import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
+
+type RenderContext = {readonly output: Output; readonly redactor: Redactor};
+
+const sanitizeOptionalText = (text: string | null, {output}: RenderContext): SafeJson => text === null ? null : output.text(text);
+
+const serializeChart = ({name, version, appVersion}: ChartIdentity, context: RenderContext): SafeJson => ({name: sanitizeOptionalText(name, context), version: sanitizeOptionalText(version, context), appVersion: sanitizeOptionalText(appVersion, context)});
+
+const serializeDiffChange = ({path, change}: DiffChange, {before, after}: RedactedChange, {output}: RenderContext): SafeJson => ({
+	path: output.text(formatFieldPath(path)),
+	change: safeLiteral(change),
+	before: toSafeJson(before, output.text),
+	after: toSafeJson(after, output.text),
+});
+
+const serializeSummaryChange = ({address, path, before, after}: DiffHighlight, context: RenderContext): SafeJson => ({
+	address: sanitizeOptionalText(address, context),
+	path: context.output.text(formatFieldPath(path)),
+	before: toSafeJson(before, context.output.text),
+	after: toSafeJson(after, context.output.text),
+});
+
+const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): SafeJson => {
+	const redactChange = createObjectDiffRedactor(context.redactor, object);
+	return {
+		address: sanitizeOptionalText(object.address, context),
+		hook: object.hook,
+		source: sanitizeOptionalText(object.source, context),
+		state: safeLiteral(object.state),
+		why: sanitizeOptionalText(object.why, context),
+		changes: object.changes.map(change => serializeDiffChange(change, redactChange(change), context)),
+		faults: object.faults.map(({side, code, message, line, column}) => ({
+			side: safeLiteral(side), code: safeLiteral(code), message: context.output.text(message), line, column,
+		})),
+	};
+};
+
+/** The documented format of `diff -o json`. Unknown values are null, and secrets are redacted by field path. */
+const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): SafeJson => {
+	const {output, redactor} = context;
+	const redactValueChange = createValuesDiffRedactor(redactor, diff.values);
+	return {
+		release: serializeReleaseReference(diff.release, output),
+		before: diff.before,
+		after: diff.after,
+		chart: {before: serializeChart(diff.chart.before, context), after: serializeChart(diff.chart.after, context)},
+		images: diff.images.map(change => serializeSummaryChange(change, context)),
+		replicas: diff.replicas.map(change => serializeSummaryChange(change, context)),
+		values: {
+			computed: diff.values.computed,
+			why: sanitizeOptionalText(diff.values.why, context),
+			changes: diff.values.changes.map(change => serializeDiffChange(change, redactValueChange(change), context)),
+		},
+		objects: diff.objects.map(object => serializeResourceDiff(object, context)),
+		faults: diff.faults.map(({revision, code, message}) => ({revision, code: output.name(code), message: output.text(message)})),
+		summary: diff.summary,
+	};
+};
+
+/** Formats a diff of two revisions with a heading and summary. `-` marks the old side and `+` the new one. */
+const formatDiffOutput = (diff: RevisionDiff, styledLines: readonly StyledLine[], output: Output): SafeText => {
+	const lines = renderStyledLines(styledLines, output);
+	return joinSafeText([
+		safeText`${formatReleaseReference(diff.release, output)}, revision ${diff.before ?? 0} (-) vs. revision ${diff.after ?? 0} (+)`,
+		output.line(formatDiffSummary(diff.summary)),
+		...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
+	], safeLiteral('\n'));
+};
 
 export const diffCommand: Command = {
 	name: 'diff',

@@ -1,12 +1,151 @@
-import {defineBooleanFlag} from '../../core/command/flags.ts';
-import {hasDrifted} from '../../core/drift/is-drift.ts';
-import type {ExitCode} from '../../core/problem/problem.ts';
-import {inspectDrift} from '../../use-cases/inspect-drift.ts';
+import {inspectDrift} from '../../drift/collect.ts';
+import {formatDriftReport, formatDriftSummary} from '../../drift/format.ts';
+import {hasDrifted} from '../../drift/object-state.ts';
+import {createDriftRedactors, type FieldRedactor} from '../../drift/redact.ts';
+import type {ApplyOutcome, DriftChange, DriftReport, ExtraField, FieldOwner, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from '../../drift/types.ts';
+import type {Health} from '../../health/types.ts';
+import type {Redactor} from '../../redact/types.ts';
+import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import {defineBooleanFlag} from '../../shared/flags.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import type {ExitCode} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import type {Command, CommandContext} from '../command.ts';
-import type {ReleaseArgument} from '../parse/release-name.ts';
-import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
-import {serializeDriftReport} from './drift/json.ts';
-import {formatDriftOutput} from './drift/text.ts';
+import {renderStyledLines} from '../output/color.ts';
+import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
+import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
+import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
+
+type RenderContext = {readonly output: Output; readonly redactor: Redactor};
+
+/** The documented format of `drift -o json`. Unknown values are null, and secrets are redacted by field path. */
+const serializeDriftReport = ({release, method, objects, summary, rulesFile, rules, unknown}: DriftReport, context: RenderContext): SafeJson => ({
+	release: serializeReleaseReference(release, context.output),
+	method: safeLiteral(method),
+	objects: objects.map(object => serializeResourceDrift(object, context)),
+	summary,
+	rules: rules.map(rule => serializeIgnoreRuleUsage(rule, rulesFile, context)),
+	unknown: unknown.map(({what, verb}) => ({what: context.output.text(what), verb: verb === null ? null : context.output.text(verb)})),
+});
+
+const sanitizeOptionalText = (text: string | null, {output}: Pick<RenderContext, 'output'>): SafeJson => text === null ? null : output.text(text);
+
+/**
+ * The effect of a `drift.ignore` rule. `folded` counts the differences it ignored, and `idle` explains why it matched
+ * none.
+ */
+const serializeIgnoreRuleUsage = ({number, line, paths, reason, objects, folded, idle}: IgnoreRuleUsage, file: string | null, context: RenderContext): SafeJson => ({
+	rule: number,
+	file: sanitizeOptionalText(file, context),
+	line,
+	paths: paths.map(path => context.output.text(path)),
+	reason: sanitizeOptionalText(reason, context),
+	objects,
+	folded,
+	idle: idle === null ? null : safeLiteral(idle),
+});
+
+const serializeResourceDrift = (object: ObjectDrift, context: RenderContext): SafeJson => {
+	const {output, redactor} = context;
+	const sides = createDriftRedactors(redactor, object);
+	const createSerializer = (field: FieldRedactor): FieldSerializer => (path, raw) => toSafeJson(field(path, raw), output.text);
+	const serializers: FieldSerializers = {stored: createSerializer(sides.stored), live: createSerializer(sides.live)};
+	return {
+		address: output.text(object.address),
+		state: safeLiteral(object.state),
+		why: sanitizeOptionalText(object.why, context),
+		method: safeLiteral(object.method),
+		changes: object.changes.map(change => serializeDriftChange(change, serializers, context)),
+		folded: object.folded.map(folded => serializeIgnoredDifference(folded, serializers, context)),
+		extras: object.extras.map(extra => serializeExtraField(extra, serializers, context)),
+		warnings: object.warnings.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
+		health: object.health === null ? null : serializeHealth(object.health, context),
+	};
+};
+
+type FieldSerializer = (path: FieldPath, value: JsonValue) => SafeJson;
+
+type FieldSerializers = {readonly stored: FieldSerializer; readonly live: FieldSerializer};
+
+const unknownFieldManager: FieldOwner = {
+	manager: null, operation: null, subresource: null, time: null, label: null,
+};
+
+/** Describes a field's manager, using the same keys in every JSON output. */
+export const serializeFieldManager = (blame: FieldOwner | null, context: Pick<RenderContext, 'output'>): Readonly<Record<string, SafeJson>> => {
+	const {manager, operation, subresource, time, label} = blame ?? unknownFieldManager;
+	return {
+		manager: sanitizeOptionalText(manager, context),
+		operation: sanitizeOptionalText(operation, context),
+		subresource: sanitizeOptionalText(subresource, context),
+		time: sanitizeOptionalText(time, context),
+		writer: sanitizeOptionalText(label, context),
+	};
+};
+
+const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderContext): SafeJson => ({outcome: safeLiteral(outcome), reason: output.text(reason)});
+
+const serializeDriftChange = ({path, change, stored, live, blame, next}: DriftChange, serializers: FieldSerializers, context: RenderContext): SafeJson => ({
+	path: context.output.text(formatFieldPath(path)),
+	change: safeLiteral(change),
+	stored: serializers.stored(path, stored),
+	live: serializers.live(path, live),
+	...serializeFieldManager(blame, context),
+	next: {upgrade: serializePrediction(next.upgrade, context), rollback: serializePrediction(next.rollback, context)},
+});
+
+const serializeIgnoredDifference = ({path, change, stored, live, code, reason}: IgnoredDifference, serializers: FieldSerializers, {output}: RenderContext): SafeJson => ({
+	path: output.text(formatFieldPath(path)),
+	reason: output.text(reason),
+	code: output.name(code),
+	change: safeLiteral(change),
+	stored: serializers.stored(path, stored),
+	live: serializers.live(path, live),
+});
+
+const serializeExtraField = ({path, live, blame}: ExtraField, serializers: FieldSerializers, context: RenderContext): SafeJson => ({
+	path: context.output.text(formatFieldPath(path)),
+	live: serializers.live(path, live),
+	...serializeFieldManager(blame, context),
+});
+
+const serializeHealth = ({status, reason, pods, events, log}: Health, context: RenderContext): SafeJson => ({
+	status: safeLiteral(status),
+	reason: sanitizeOptionalText(reason, context),
+	pods: pods.map(pod => ({
+		name: context.output.name(pod.name),
+		phase: sanitizeOptionalText(pod.phase, context),
+		ready: pod.ready,
+		restarts: pod.restarts,
+		reason: sanitizeOptionalText(pod.reason, context),
+	})),
+	events: events.map(event => ({
+		object: context.output.text(event.object),
+		reason: context.output.text(event.reason),
+		message: context.output.text(event.message),
+		count: event.count,
+		time: sanitizeOptionalText(event.time, context),
+	})),
+	log: log.map(context.output.text),
+});
+
+/** `all` includes ignored differences and fields added by other field managers. */
+type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
+
+/**
+ * Formats drift as a diff of stored (`-`) and live (`+`) values. Each field lists its manager and the effect of the
+ * next upgrade or rollback.
+ */
+const formatDriftOutput = (report: DriftReport, {output, redactor, all}: DriftTextOptions): SafeText => {
+	const {release, method, summary} = report;
+	const hasHiddenDifferences = !all && summary.folded + summary.extras > 0;
+	const lines = renderStyledLines(formatDriftReport(report, redactor, all), output);
+	return joinSafeText([
+		safeText`${formatReleaseReference(release, output)}, live state vs. revision ${release.revision ?? 0} (${safeLiteral(method)} method)`,
+		joinSafeText([output.line(formatDriftSummary(summary)), ...(hasHiddenDifferences ? [safeLiteral('--all shows them')] : [])], safeLiteral('; ')),
+		...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
+	], safeLiteral('\n'));
+};
 
 export const driftCommand: Command = {
 	name: 'drift',

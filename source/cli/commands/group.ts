@@ -1,21 +1,157 @@
-import {listGroupActions} from '../../actions/registry.ts';
-import {defineValueFlag, defineBooleanFlag, type Flag} from '../../core/command/flags.ts';
-import {getRemainingMembers} from '../../core/group/group-plan.ts';
-import type {GroupPlan} from '../../core/group/types.ts';
-import type {ExitCode} from '../../core/problem/problem.ts';
-import {safeLiteral} from '../../core/text/shown.ts';
-import type {Session} from '../../ports/session.ts';
-import {executeGroup} from '../../use-cases/execute-group.ts';
-import {planGroup} from '../../use-cases/rehearse-group.ts';
+import type {Action} from '../../actions/action.ts';
+import {parseGroupRequest} from '../../actions/arguments.ts';
+import {planGroup, type GroupInput, type GroupMemberRequest} from '../../actions/group/collect.ts';
+import {executeGroup} from '../../actions/group/execute.ts';
+import {getRemainingMembers} from '../../actions/group/plan.ts';
+import type {GroupPlan} from '../../actions/group/types.ts';
+import {matchesDigest, minDigestLength} from '../../actions/plan/build.ts';
+import {getUnacknowledgedBlockers} from '../../actions/plan/types.ts';
+import {acknowledgeableBlockerCodes} from '../../actions/preflight/blocker.ts';
+import {getGroupSupport, listGroupActions} from '../../actions/registry.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
+import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
+import {safeLiteral} from '../../shared/safe-text.ts';
+import {checkConfirmedContext, findPlanError, parseConfirmation, planFlags, previewAndConfirmPlan, printPlanJson, runConfirmationPrompts, withActionSession, type Confirmation, type PlanPresenter} from '../actions/confirm.ts';
+import {formatGroupOutcome, formatGroupPlan, runGroupWithProgress, serializeGroupOutcome, serializeGroupPlan} from '../actions/group-output.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {promptForGroupConfirmation, findGroupPlanError} from './group/confirm.ts';
-import {runGroupWithProgress} from './group/follow.ts';
-import {serializeGroupPlan, serializeGroupOutcome} from './group/json.ts';
-import {formatGroupPlan, formatGroupOutcome} from './group/text.ts';
-import {parseGroupArguments, type GroupArguments} from './group/words.ts';
-import {planFlags} from './plan/flags.ts';
-import {previewAndConfirmPlan, printPlanJson, type PlanPresenter} from './plan/offer.ts';
-import {withActionSession} from './plan/open-to-act.ts';
+import {parseReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
+
+/** A parsed `--acknowledge [NAMESPACE/]NAME:CODE` value. */
+type ReleaseAcknowledgment = {readonly namespace: string | null; readonly name: string; readonly code: string};
+
+type GroupArguments = Omit<GroupInput, 'acknowledge'> & {
+	readonly acknowledge: readonly ReleaseAcknowledgment[];
+	readonly confirmation: Confirmation | null;
+	readonly dryRun: boolean;
+};
+
+const parseGroupReleases = (positionals: readonly string[], action: Action, namespace: string | null): Result<readonly GroupMemberRequest[]> => {
+	const requests: GroupMemberRequest[] = [];
+	for (const argument of positionals) {
+		const parsed = parseReleaseArgument(argument, {namespace, revisions: true});
+		if (!parsed.ok) {
+			return parsed;
+		}
+
+		if (action.target !== 'revision' && parsed.value.revision !== null) {
+			return fail('usage', `"${argument}" names a revision, but ${action.name} applies to the whole release.`, 'Use NAME or NAMESPACE/NAME.');
+		}
+
+		requests.push({namespace: parsed.value.namespace, name: parsed.value.name, to: parsed.value.revision});
+	}
+
+	return ok(requests);
+};
+
+/** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing or the blocker cannot be acknowledged. */
+const parseGroupAcknowledgments = ({flags, options}: Pick<CommandContext, 'flags' | 'options'>): Result<readonly ReleaseAcknowledgment[]> => {
+	const acknowledgments: ReleaseAcknowledgment[] = [];
+	const validCodes: readonly string[] = [...acknowledgeableBlockerCodes];
+	for (const value of flags.list('acknowledge')) {
+		const colon = value.lastIndexOf(':');
+		const code = value.slice(colon + 1);
+		const release: Result<ReleaseArgument> = colon === -1
+			? fail('usage', `--acknowledge "${value}" does not name a release.`, `Use NAMESPACE/NAME:${code}.`)
+			: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false});
+		if (!release.ok) {
+			return release;
+		}
+
+		if (!validCodes.includes(code)) {
+			return fail('usage', `"${code}" is not a blocker that can be acknowledged.`, `Valid codes: ${validCodes.toSorted().join(', ')}.`);
+		}
+
+		acknowledgments.push({namespace: release.value.namespace, name: release.value.name, code});
+	}
+
+	return ok(acknowledgments);
+};
+
+/** Validates the arguments of `group` before the cluster is contacted. Errors: `usage`. */
+const parseGroupArguments = (context: CommandContext): Result<GroupArguments> => {
+	const {positionals, flags, options} = context;
+	const [name, ...names] = positionals;
+	const actions = listGroupActions();
+	const action = actions.find(candidate => candidate.name === name);
+	if (action === undefined) {
+		return fail('usage', name === undefined ? 'group requires an action and at least one release.' : `Unknown group action "${name}".`, `Use ${actions.map(candidate => `\`group ${candidate.name} NAME…\``).join(' or ')}.`);
+	}
+
+	if (names.length === 0) {
+		return fail('usage', `Specify the releases to be ${action.group.verb.past}.`, `Use \`group ${name} NAME…\`.`);
+	}
+
+	for (const other of actions) {
+		const unsupported = other.group.flags.find(flag => flags.given(flag.name) && action.group.flags.every(supported => supported.name !== flag.name));
+		if (unsupported !== undefined) {
+			return fail('usage', `--${unsupported.name} applies to ${other.name}, not to ${name}.`, 'Remove the flag.');
+		}
+	}
+
+	const releases = parseGroupReleases(names, action, options.namespace);
+	if (!releases.ok) {
+		return releases;
+	}
+
+	const request = parseGroupRequest(action, flags);
+	if (!request.ok) {
+		return request;
+	}
+
+	const acknowledgments = parseGroupAcknowledgments(context);
+	if (!acknowledgments.ok) {
+		return acknowledgments;
+	}
+
+	const confirmation = parseConfirmation(context);
+	return confirmation.ok
+		? ok({
+			request: request.value,
+			releases: releases.value,
+			withDependents: flags.isSet('with-dependents'),
+			chosen: new Map(),
+			acknowledge: acknowledgments.value,
+			confirmation: confirmation.value,
+			dryRun: flags.isSet('dry-run'),
+		})
+		: confirmation;
+};
+
+/**
+ * Verifies the confirmation flags against the current plan. Errors: `usage` (wrong phrase or context), `moved` (digest
+ * mismatch).
+ */
+const checkGroupConfirmation = ({name, digest, context}: Confirmation, plan: GroupPlan): Result<null> => {
+	if (!matchesDigest(digest, plan.digest)) {
+		return fail('moved', `The plan has changed since it was confirmed: its digest is now ${plan.digest.slice(0, minDigestLength)}, for ${plan.confirm}.`, 'The cluster, release records, resources or arguments differ. Review the new plan with --dry-run. Nothing was run.');
+	}
+
+	return name === plan.confirm
+		? checkConfirmedContext(context, plan.context, plan.where)
+		: fail('usage', `--confirm is "${name}", but the plan is for ${plan.confirm}.`, `Pass --confirm '${plan.confirm}' to proceed. Nothing was run.`);
+};
+
+/** Returns the error that prevents the group from running, or null. */
+const findGroupPlanError = (plan: GroupPlan, confirmation: Confirmation | null): AppError | null => findPlanError(
+	plan,
+	getRemainingMembers(plan).flatMap(({release, reasons}) => getUnacknowledgedBlockers({reasons}).map(reason => ({...reason, label: `${release}:${reason.code}`}))),
+	confirmation === null ? ok(null) : checkGroupConfirmation(confirmation, plan),
+);
+
+/**
+ * Prompts for the context name if a release is protected, for each paused GitOps owner, and for the confirmation
+ * phrase. Errors: `declined` on a mismatch.
+ */
+const promptForGroupConfirmation = async (context: Pick<CommandContext, 'ask' | 'output' | 'signal'>, plan: GroupPlan): Promise<Result<null>> => {
+	const [verb, ...particle] = getGroupSupport(plan.action).verb.base.split(' ');
+	const mismatchMessage = 'The confirmation does not match.';
+	return runConfirmationPrompts(context, {where: plan.where, activity: context.output.line([verb, 'them', ...particle].join(' '))}, [
+		...plan.context === null ? [] : [{what: safeLiteral('the name of the context'), text: plan.context, inputError: mismatchMessage}],
+		...plan.owners.map(text => ({what: safeLiteral('the name of the owner that you paused'), text, inputError: mismatchMessage})),
+		{what: context.output.text(plan.confirm), text: plan.confirm, inputError: mismatchMessage},
+	]);
+};
 
 /** These extend or override the flags of a single-release action. */
 const groupFlags: readonly Flag[] = [

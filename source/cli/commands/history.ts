@@ -1,20 +1,62 @@
-import {defineValueFlag} from '../../core/command/flags.ts';
-import type {JournalEntry} from '../../core/journal/journal-text.ts';
-import {evaluateLock} from '../../core/ledger/judge-lock.ts';
-import type {History, Lock} from '../../core/ledger/types.ts';
-import {getLockPolicyTimeout} from '../../core/policy/lock-timeout.ts';
-import {resolveAllPolicies} from '../../core/policy/policy-for.ts';
-import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import {findExternalOwners} from '../../core/runbook/owners.ts';
-import {safeLiteral} from '../../core/text/shown.ts';
-import {loadHistory} from '../../use-cases/load-history.ts';
-import {readReleaseJournal} from '../../use-cases/read-own-entries.ts';
+import {buildAuditEntries, formatAuditResult} from '../../audit/entries.ts';
+import type {JournalEntry} from '../../audit/journal-format.ts';
+import {resolveAllPolicies} from '../../config/resolve-policy.ts';
+import {evaluateLock} from '../../release/history/lock.ts';
+import {getLockPolicyTimeout} from '../../release/history/timeout.ts';
+import type {History, Lock} from '../../release/history/types.ts';
+import {readReleaseJournal} from '../../session/journal.ts';
+import {loadHistory} from '../../session/load-history.ts';
+import {defineValueFlag} from '../../shared/flags.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import {findExternalOwners} from '../../triage/ownership/gitops.ts';
 import type {Command, CommandContext} from '../command.ts';
-import type {ReleaseArgument} from '../parse/release-name.ts';
-import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
-import {serializeJournalEntries, formatJournalTable, joinParagraphs} from './history/journal.ts';
-import {serializeHistory} from './history/json.ts';
-import {formatHistoryOutput} from './history/text.ts';
+import {formatHistoryOutput, serializeHistory} from '../output/history.ts';
+import {toUtcTimestamp} from '../output/json.ts';
+import type {Output, SafeJson} from '../output/output.ts';
+import {createTableCell, formatTerminalTable} from '../output/table.ts';
+import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
+
+const unknownMarker = safeLiteral('·');
+
+const journalColumns = [
+	{title: safeLiteral('RUN BY HELM-TRIAGE'), align: 'left', least: null},
+	{title: safeLiteral('USER'), align: 'left', least: 6},
+	{title: safeLiteral('ACTION'), align: 'left', least: null},
+	{title: safeLiteral('RESULT'), align: 'left', least: 10},
+	{title: safeLiteral('BACKUP'), align: 'left', least: null},
+] as const;
+
+/**
+ * Formats a table of the actions that helm-triage ran on the release from this machine, newest first. Returns no lines
+ * if there are none.
+ */
+const formatJournalTable = async (entries: readonly JournalEntry[], output: Output): Promise<readonly SafeText[]> => {
+	const auditEntries = buildAuditEntries(entries).toReversed();
+	return auditEntries.length === 0
+		? []
+		: [await formatTerminalTable(journalColumns, auditEntries.map(entry => [
+			createTableCell(toUtcTimestamp(entry.began) ?? unknownMarker),
+			createTableCell(entry.person === null ? unknownMarker : output.line(entry.person)),
+			createTableCell(output.line(entry.action)),
+			createTableCell(output.line(formatAuditResult(entry))),
+			createTableCell(entry.backupId === null ? unknownMarker : output.command(entry.backupId)),
+		]), output)];
+};
+
+/** Keeps the journal's order, oldest first. */
+const serializeJournalEntries = (entries: readonly JournalEntry[], output: Output): SafeJson => entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
+	time: output.text(time),
+	person: person === null ? null : output.text(person),
+	action: output.text(action),
+	digest: digest === null ? null : output.name(digest),
+	step: step === null ? null : output.text(step),
+	result: output.text(result),
+	reason: reason === null ? null : output.text(reason),
+	details: details.map(detail => output.text(detail)),
+}));
+
+const joinParagraphs = (texts: readonly SafeText[]): SafeText => joinSafeText(texts, safeLiteral('\n\n'));
 
 /** Exits 0 whenever the history can be read, even if the release is unhealthy. */
 export const historyCommand: Command = {

@@ -1,13 +1,152 @@
-import {defineBooleanFlag} from '../../core/command/flags.ts';
-import type {ExitCode} from '../../core/problem/problem.ts';
-import {joinSafeText, safeText, safeLiteral} from '../../core/text/shown.ts';
-import type {ReleaseRecordListing} from '../../ports/ledger-store.ts';
-import {listReleases} from '../../use-cases/list-releases.ts';
+import type {ReleaseRow} from '../../release/history/types.ts';
+import type {ReleaseRecordListing} from '../../release/storage/types.ts';
+import {listReleases} from '../../session/list-releases.ts';
+import {defineBooleanFlag} from '../../shared/flags.ts';
+import type {ExitCode} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {formatAge, formatShortDuration} from '../../shared/time.ts';
 import type {Command, CommandContext} from '../command.ts';
-import type {Output} from '../output/output.ts';
-import {checkArgumentCount} from '../parse/words.ts';
-import {serializeReleaseList} from './list/json.ts';
-import {formatReleaseTable} from './list/table.ts';
+import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
+import {toUtcTimestamp} from '../output/json.ts';
+import type {Output, SafeJson} from '../output/output.ts';
+import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
+import {checkArgumentCount} from '../parse/arguments.ts';
+
+/**
+ * The documented format of `list -o json`. `source` is `record` if the status comes from the decoded record, or `label`
+ * if only its label was read.
+ */
+const serializeReleaseList = (rows: readonly ReleaseRow[], output: Output): SafeJson => ({
+	releases: rows.map(({namespace, name, revision, status, updated, source, faults}) => ({
+		namespace: namespace === null ? null : output.name(namespace),
+		name: output.name(name),
+		revision,
+		status: sanitizeReleaseStatus(status, output),
+		updated: toUtcTimestamp(updated),
+		source: safeLiteral(source),
+		faults: faults.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
+	})),
+});
+
+/** The cluster's time in epoch milliseconds, or null if unknown. With `isLowerBound`, it is only a lower bound. */
+type ClusterTime = {readonly time: number | null; readonly isFloor: boolean};
+
+/**
+ * Formats an age such as ` 41m`. For file input the age is only a lower bound, and is omitted if it is under a minute.
+ */
+const formatAgeSuffix = (created: string | null, {time, isFloor: isLowerBound}: ClusterTime): string => {
+	if (created === null || time === null) {
+		return '';
+	}
+
+	const seconds = (time - Date.parse(created)) / 1000;
+	return isLowerBound ? (seconds < 60 ? '' : ` at least ${formatShortDuration(seconds)}`) : ` ${formatShortDuration(seconds)}`;
+};
+
+/**
+ * Summarizes a release for the list: its decode errors, lock age or last good revision.
+ * It makes no claims that would require decoding more records or reading live resources.
+ */
+const summarizeReleaseRow = ({status, faults, created, lastGood}: ReleaseRow, now: ClusterTime): string => {
+	if (faults.length > 0) {
+		return faults.map(({message}) => message).join('; ');
+	}
+
+	const age = formatAgeSuffix(created, now);
+	const rollbackHint = lastGood === null ? 'no earlier good revision' : `last good rev ${lastGood}`;
+
+	switch (status) {
+		case 'pending-install': {
+			return `install pending${age}`;
+		}
+
+		case 'pending-upgrade':
+		case 'pending-rollback': {
+			return `locked${age}, ${rollbackHint}`;
+		}
+
+		case 'failed': {
+			return rollbackHint;
+		}
+
+		case 'uninstalling': {
+			return `uninstall pending${age}`;
+		}
+
+		case 'uninstalled': {
+			return 'uninstalled, history kept';
+		}
+
+		case 'deployed': {
+			return '';
+		}
+
+		case 'superseded': {
+			return 'latest revision is superseded: nothing is deployed';
+		}
+
+		default: {
+			return 'not a valid Helm status';
+		}
+	}
+};
+
+const unknownMarker = safeLiteral('·');
+
+const baseListColumns = [
+	{title: safeLiteral('NAMESPACE'), align: 'left', least: 6},
+	{title: safeLiteral('NAME'), align: 'left', least: 12},
+	{title: safeLiteral('REV'), align: 'right', least: null},
+	{title: safeLiteral('STATUS'), align: 'left', least: null},
+	{title: safeLiteral('UPDATED'), align: 'left', least: null},
+] as const;
+
+const detailsColumn = {title: safeLiteral('DETAILS'), align: 'left', least: 12} as const;
+
+const wideListColumns: readonly Column[] = [
+	...baseListColumns,
+	{title: safeLiteral('CHART'), align: 'left', least: 8},
+	{title: safeLiteral('APP VERSION'), align: 'left', least: 6},
+	detailsColumn,
+	{title: safeLiteral('DESCRIPTION'), align: 'left', least: 12},
+];
+
+/**
+ * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
+ * from, in epoch milliseconds.
+ */
+type ReleaseTableOptions = {readonly isWide: boolean; readonly now: ClusterTime; readonly localNow: number; readonly output: Output};
+
+/** Times are shown as ages on a terminal and as RFC 3339 otherwise. Unknown values are shown as `·`. */
+const formatReleaseTable = async (rows: readonly ReleaseRow[], {isWide, now, localNow: today, output}: ReleaseTableOptions): Promise<SafeText> => formatTerminalTable(
+	isWide ? wideListColumns : [...baseListColumns, detailsColumn],
+	rows.map(row => [...buildBaseCells(row, today, output), ...(isWide ? [...buildChartCells(row, output), buildDetailsCell(row, now, output), buildDescriptionCell(row, output)] : [buildDetailsCell(row, now, output)])]),
+	output,
+);
+
+const buildBaseCells = ({namespace, name, revision, status, updated}: ReleaseRow, today: number, output: Output): readonly Cell[] => {
+	const time = toUtcTimestamp(updated);
+	const age = time === null ? unknownMarker : formatAge(Date.parse(time), today);
+	return [
+		createTableCell(namespace === null ? unknownMarker : output.name(namespace)),
+		createTableCell(output.name(name), 'strong'),
+		createTableCell(revision === null ? unknownMarker : safeText`${revision}`),
+		createTableCell(sanitizeReleaseStatus(status, output) ?? unknownMarker, getStatusTone(status)),
+		createTableCell(output.isTerminal ? age : time ?? unknownMarker),
+	];
+};
+
+const buildDetailsCell = (row: ReleaseRow, now: ClusterTime, output: Output): Cell => createTableCell(output.line(summarizeReleaseRow(row, now)), row.faults.length > 0 ? 'bad' : 'plain');
+
+const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseRow, {line}: Output): readonly Cell[] => {
+	const parts = [name, chartVersion].filter(part => part !== null);
+	return [
+		createTableCell(parts.length === 0 ? unknownMarker : joinSafeText(parts.map(line), safeLiteral('-'))),
+		createTableCell(appVersion === null ? unknownMarker : line(appVersion)),
+	];
+};
+
+const buildDescriptionCell = (row: ReleaseRow, {line}: Output): Cell => createTableCell(row.description === null ? unknownMarker : line(row.description));
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
 

@@ -1,16 +1,16 @@
-import {fail, type ExitCode} from '../../core/problem/problem.ts';
-import {formatRuleMarkdown, formatRuleIndexMarkdown} from '../../core/runbook/markdown.ts';
-import {runbookRules} from '../../core/runbook/rows.ts';
-import {summarizeTeamNote, type TeamNote, type TeamNotes} from '../../core/runbook/team-note.ts';
-import type {Rule} from '../../core/runbook/types.ts';
-import {joinSafeText, safeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
-import {suggestClosestMatch} from '../../core/text/suggest.ts';
-import {wrapText} from '../../core/text/wrap.ts';
+import {summarizeTeamNote, type TeamNote, type TeamNotes} from '../../config/types.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {suggestClosestMatch} from '../../shared/suggest.ts';
+import {wrapText} from '../../shared/text-layout.ts';
+import {formatRuleIndexMarkdown, formatRuleMarkdown} from '../../triage/markdown.ts';
+import {runbookRules} from '../../triage/rules/registry.ts';
+import type {Rule} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
+import {formatTeamNote, serializeTeamNote} from '../output/findings.ts';
 import type {Output} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
-import {serializeTeamNote, formatTeamNote} from '../output/team-note.ts';
-import {checkArgumentCount} from '../parse/words.ts';
+import {checkArgumentCount} from '../parse/arguments.ts';
 
 export const runbookCommand: Command = {
 	name: 'runbook',

@@ -1,15 +1,42 @@
-import {defineValueFlag, defineBooleanFlag} from '../../core/command/flags.ts';
-import {fail, ok, type ExitCode, type Result} from '../../core/problem/problem.ts';
-import type {Session} from '../../ports/session.ts';
-import {releaseParts, readReleasePart, type ReleasePart} from '../../use-cases/show-part.ts';
+import {readReleasePart, recoverValues, releaseParts, type ReleasePart} from '../../session/show-part.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
+import {formatSafeCount} from '../../shared/format.ts';
+import {fail, ok, type ExitCode, type Result} from '../../shared/result.ts';
+import {safeLiteral, safeText} from '../../shared/safe-text.ts';
 import type {Command, CommandContext} from '../command.ts';
-import type {ReleaseArgument} from '../parse/release-name.ts';
-import {resolveReleaseArgument, revisionFlag} from '../parse/release-named.ts';
-import {checkArgumentCount} from '../parse/words.ts';
-import {recordRevealInJournal} from './show/journal-reveal.ts';
-import {parseRecordPart} from './show/parse-part.ts';
-import {printRecordPart} from './show/print-part.ts';
-import {runRecoverValues} from './show/recover.ts';
+import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
+import {parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
+import {checkArgumentCount, resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
+
+/** Writes a revision's values to a file. Exits 8 if the values were recovered from a corrupt record. */
+const runRecoverValues = async (release: ReleaseArgument, file: string, {open, output, flags, format, options: {environment}, signal}: CommandContext): Promise<ExitCode> => {
+	const session = await open();
+
+	if (!session.ok) {
+		return output.problem(session.problem);
+	}
+
+	const result = await output.drain(recoverValues(session.value, {
+		...release, file, overwrite: flags.isSet('overwrite'), person: environment['USER'] ?? environment['LOGNAME'] ?? null,
+	}, signal));
+
+	if (!result.ok) {
+		return output.problem(result.problem);
+	}
+
+	const {release: recoveredRelease, file: outputFile, keys, fault: decodeError} = result.value;
+
+	if (format === 'json') {
+		output.json({
+			release: serializeReleaseReference(recoveredRelease, output), part: safeLiteral('values'), file: output.text(outputFile), keys,
+		});
+	} else {
+		output.print(safeText`${formatReleaseReference(recoveredRelease, output)}: wrote the values of revision ${recoveredRelease.revision ?? 0} (${formatSafeCount(keys, 'key')}) to ${output.line(outputFile)}. The file is unredacted and readable only by you.`);
+	}
+
+	return decodeError === null ? 0 : output.problem(fail('record-fault', decodeError.message, decodeError.hint).problem);
+};
 
 /** Exits 8 if the release record is corrupt. */
 export const showCommand: Command = {

@@ -1,15 +1,14 @@
-import {defineValueFlag} from '../../core/command/flags.ts';
-import {ok, type ExitCode, type Result} from '../../core/problem/problem.ts';
-import type {LogFacts, Triage} from '../../core/runbook/types.ts';
-import type {Session} from '../../ports/session.ts';
-import type {LocalSession} from '../../use-cases/decode-file.ts';
-import {explainLogFile} from '../../use-cases/explain-log.ts';
-import {triageAndWatchLock} from '../../use-cases/triage-watched.ts';
+import {explainLogFile} from '../../explain/collect.ts';
+import type {LocalSession} from '../../session/decode-file.ts';
+import type {Session} from '../../session/types.ts';
+import {defineValueFlag} from '../../shared/flags.ts';
+import {ok, type ExitCode, type Result} from '../../shared/result.ts';
+import type {LogFacts, Triage} from '../../triage/types.ts';
+import {triageAndWatchLock} from '../../triage/watch.ts';
 import type {Command, CommandContext} from '../command.ts';
-import type {ReleaseArgument} from '../parse/release-name.ts';
-import {resolveReleaseArgument} from '../parse/release-named.ts';
-import {serializeTriage} from './triage/json.ts';
-import {formatTriage} from './triage/text.ts';
+import {formatTriage, serializeTriage} from '../output/findings.ts';
+import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
+import {showReleasePart} from './show.ts';
 
 export const triage: Command = {
 	name: 'triage',
@@ -74,4 +73,30 @@ const runTriage = async ({namespace, name}: ReleaseArgument, context: CommandCon
 	}
 
 	return diagnosis.findings.some(({severity}) => severity !== 'info') ? 3 : 0;
+};
+
+export const status: Command = {
+	name: 'status',
+	summary: 'Show the status of a release or of one revision',
+	usage: ['status NAME', 'status NAME@REVISION'],
+	examples: ['status api -n payments', 'status api --revision 3 -o yaml'],
+	notes: [
+		'Without a revision this is the same as `triage`, and exits 3 if the release needs attention. With a revision it is the same as `show NAME@REVISION metadata`.',
+	],
+	flags: [revisionFlag, ...triage.flags],
+	outputs: triage.outputs,
+	async run(context) {
+		const release = resolveReleaseArgument(context, status, {revisions: true});
+		if (!release.ok) {
+			return context.output.problem(release.problem);
+		}
+
+		if (release.value.revision === null) {
+			return triage.run(context);
+		}
+
+		return context.flags.given('log')
+			? context.output.problem({code: 'usage', message: '--log applies to the whole release.', hint: 'Remove the revision or --log.'})
+			: showReleasePart({release: release.value, part: 'metadata', reveal: false, all: false}, context);
+	},
 };

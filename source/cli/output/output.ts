@@ -1,11 +1,111 @@
-import {getErrorExitCode, type ExitCode, type AppError, type Result} from '../../core/problem/problem.ts';
-import type {Redactor} from '../../core/redact/redactor.ts';
-import {stripControlCharacters} from '../../core/text/sanitise.ts';
-import {joinSafeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
-import type {AsyncTask} from '../../ports/step.ts';
+import type {Redactor} from '../../redact/types.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
+import {getErrorExitCode, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
+import {escapeControlCharacters, joinSafeText, safeLiteral, stripControlCharacters, type SafeText} from '../../shared/safe-text.ts';
+import {takeLeadingColumns} from '../../shared/text-layout.ts';
 import type {Host} from './host.ts';
-import {createProgressLine} from './progress.ts';
-import {stringifySafeJson, type SafeJson} from './shown-json.ts';
+
+/** A JSON value in which every string and key is either redacted or one of our own literals. */
+export type SafeJson = null | boolean | number | SafeText | readonly SafeJson[] | {readonly [key: string]: SafeJson};
+
+/**
+ * Redacts every string and key of a JSON value before escaping could hide a secret. Keys that become identical get a
+ * numeric suffix, so that no entry is lost.
+ */
+export const toSafeJson = (value: JsonValue, redact: (data: string) => SafeText): SafeJson => {
+	if (typeof value === 'string') {
+		return redact(value);
+	}
+
+	if (typeof value !== 'object' || value === null) {
+		return value;
+	}
+
+	if (Array.isArray(value)) {
+		return value.map((item: JsonValue) => toSafeJson(item, redact));
+	}
+
+	const redacted: Record<string, SafeJson> = Object.create(null) as Record<string, SafeJson>;
+
+	for (const [key, item] of Object.entries(value)) {
+		const base = redact(key);
+		let name: string = base;
+
+		for (let count = 2; Object.hasOwn(redacted, name); count++) {
+			name = `${base}~${count}`;
+		}
+
+		redacted[name] = toSafeJson(item, redact);
+	}
+
+	return redacted;
+};
+
+/** Indents by two spaces and writes terminal control characters as JSON escapes. */
+export const stringifySafeJson = (value: SafeJson): SafeText => escapeControlCharacters(JSON.stringify(value, null, 2)) as SafeText;
+
+/** A progress line on standard error. */
+type ProgressLine = {
+	/** Updates the progress. Nothing is drawn for the first half second. */
+	readonly report: (label: SafeText, done: number, total: number | null) => void;
+	/** Erases the line. Call this before writing other output, and when finished. */
+	readonly clear: () => void;
+};
+
+/** Avoids flicker for operations that finish quickly. */
+const progressDelayMs = 500;
+
+const eraseLineSequence = '\r\u{1B}[2K';
+
+/** Prints nothing unless standard error is a terminal, so that logs stay clean. */
+const createProgressLine = (host: Host): ProgressLine => {
+	let isDelayed = true;
+	let isDrawn = false;
+	let latest: SafeText | null = null;
+	let cancel: (() => void) | null = null;
+
+	const draw = (): void => {
+		if (latest === null) {
+			return;
+		}
+
+		const maxWidth = Math.max(1, (host.stderr.columns() ?? 80) - 1);
+		host.stderr.write(`${eraseLineSequence}${takeLeadingColumns(latest, maxWidth)}`);
+		isDrawn = true;
+	};
+
+	return {
+		report(label, done, total) {
+			if (!host.stderr.isTerminal) {
+				return;
+			}
+
+			latest = total === null ? label : joinSafeText([label, `${done} of ${total}` as SafeText], safeLiteral(' '));
+			cancel ??= host.after(progressDelayMs, () => {
+				isDelayed = false;
+				draw();
+			});
+
+			if (!isDelayed) {
+				draw();
+			}
+		},
+		clear() {
+			cancel?.();
+			cancel = null;
+			isDelayed = true;
+			latest = null;
+
+			if (!isDrawn) {
+				return;
+			}
+
+			host.stderr.write(eraseLineSequence);
+			isDrawn = false;
+		},
+	};
+};
 
 /**
  * Writes all CLI output, and only prints `SafeText`. Data goes to standard output, everything else to standard error.

@@ -1,6 +1,6 @@
-import {joinSafeText, safeLiteral, type SafeText} from '../../core/text/shown.ts';
-import {fitToWidth, getDisplayWidth} from '../../core/text/width.ts';
-import {colorize, type Tone} from './colour.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth} from '../../shared/text-layout.ts';
+import {colorize, type Tone} from './color.ts';
 
 export type Column = {
 	readonly title: SafeText;

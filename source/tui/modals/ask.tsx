@@ -1,16 +1,12 @@
 import type {ReactElement} from 'react';
-import {renderHorizontalRule} from '../components/header.ts';
-import {renderInputLine} from '../components/input-line.ts';
-import {Lines} from '../components/lines.tsx';
-import {renderParagraph} from '../components/paragraph.ts';
-import {blankLine, gap, line, piece, type LineSpec} from '../components/piece.ts';
-import type {SafeModel, ViewProperties} from '../components/shown-model.ts';
-import {bind} from '../keys/binding.ts';
-import {splitAtCaret, applyEditKey, emptyTextInput, pasteIntoInput, type TextInput} from '../state/line-edit.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
-import type {Question} from '../state/question.ts';
-import {useGlyphs} from '../theme/context.ts';
-import type {Glyphs} from '../theme/glyphs.ts';
+import {renderHorizontalRule} from '../components/bars.ts';
+import {Lines, renderInputLine, renderParagraph} from '../components/lines.tsx';
+import {blankLine, gap, line, piece, type LineSpec, type SafeModel, type ViewProperties} from '../components/span.ts';
+import {bind} from '../keys/table.ts';
+import type {Question} from '../state/intent.ts';
+import {applyEditKey, emptyTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
+import {useGlyphs, type Glyphs} from '../theme.ts';
 
 type PromptState = {
 	readonly kind: 'ask';

@@ -1,11 +1,10 @@
 import type {ReactElement} from 'react';
-import {renderInputLine} from '../components/input-line.ts';
-import {Lines} from '../components/lines.tsx';
-import type {ViewProperties} from '../components/shown-model.ts';
-import {bind} from '../keys/binding.ts';
-import {splitAtCaret, applyEditKey, createTextInput, pasteIntoInput, type TextInput} from '../state/line-edit.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
-import {useGlyphs} from '../theme/context.ts';
+import {Lines, renderInputLine} from '../components/lines.tsx';
+import type {ViewProperties} from '../components/span.ts';
+import {bind} from '../keys/table.ts';
+import {applyEditKey, createTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
+import {useGlyphs} from '../theme.ts';
 
 /** The filter or search input. `before` is the query to restore on cancel. */
 type FilterState = {readonly kind: 'filter'; readonly prompt: string; readonly line: TextInput; readonly before: string};

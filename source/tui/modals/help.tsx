@@ -1,13 +1,11 @@
 import type {ReactElement} from 'react';
-import {formatSafeCount} from '../../core/text/plural.ts';
-import {safeLiteral} from '../../core/text/shown.ts';
-import {fitToWidth} from '../../core/text/width.ts';
+import {formatSafeCount} from '../../shared/format.ts';
+import {safeLiteral} from '../../shared/safe-text.ts';
+import {fitToWidth} from '../../shared/text-layout.ts';
 import {Lines} from '../components/lines.tsx';
-import {blankLine, gap, line, piece, justifyLine, type LineSpec} from '../components/piece.ts';
-import type {ViewProperties} from '../components/shown-model.ts';
-import {bind, formatKeyName, navigationBindings, type Binding} from '../keys/binding.ts';
-import {keyGroups, type KeyGroup, type KeyCommand} from '../keys/table.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
+import {blankLine, gap, justifyLine, line, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
+import {bind, formatKeyName, keyGroups, navigationBindings, type Binding, type KeyCommand, type KeyGroup} from '../keys/table.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {moveScrollTop} from '../state/scroll.ts';
 
 /** `bindings` are the key bindings that were active when help was opened. */

@@ -1,12 +1,12 @@
 import type {ReactElement} from 'react';
 import {Lines} from '../components/lines.tsx';
-import {renderStateDiagram} from '../components/machine.ts';
-import type {ViewProperties} from '../components/shown-model.ts';
-import {bind, navigationBindings} from '../keys/binding.ts';
-import {drawStateDiagram, formatTransitions, type ReleaseTransitions, type TransitionLine} from '../state/machine.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
+import type {ViewProperties} from '../components/span.ts';
+import {renderStateDiagram} from '../components/state-machine.ts';
+import {bind, navigationBindings} from '../keys/table.ts';
 import type {TonedText} from '../state/model.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {moveScrollTop} from '../state/scroll.ts';
+import {drawStateDiagram, formatTransitions, type ReleaseTransitions, type TransitionLine} from '../state/state-machine.ts';
 
 /** The state diagram as a modal, for terminals too narrow to fit it beside the history. */
 type DiagramModalState = {readonly kind: 'machine'; readonly use: ReleaseTransitions; readonly top: number};

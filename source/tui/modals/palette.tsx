@@ -1,16 +1,13 @@
 import type {ReactElement} from 'react';
-import {safeText, safeLiteral} from '../../core/text/shown.ts';
-import {fitToWidth} from '../../core/text/width.ts';
-import {renderInputLine} from '../components/input-line.ts';
-import {Lines} from '../components/lines.tsx';
-import {renderParagraph} from '../components/paragraph.ts';
-import {gap, piece, type LineSpec} from '../components/piece.ts';
-import type {ViewProperties} from '../components/shown-model.ts';
-import {bind, formatKeyName, type Binding} from '../keys/binding.ts';
-import {splitAtCaret, applyEditKey, emptyTextInput, pasteIntoInput, type TextInput} from '../state/line-edit.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/modal.ts';
-import {initialListPosition, moveCursor, clampListPosition, type ListPosition} from '../state/scroll.ts';
-import {useGlyphs} from '../theme/context.ts';
+import {safeLiteral, safeText} from '../../shared/safe-text.ts';
+import {fitToWidth} from '../../shared/text-layout.ts';
+import {Lines, renderInputLine, renderParagraph} from '../components/lines.tsx';
+import {gap, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
+import {bind, formatKeyName, type Binding} from '../keys/table.ts';
+import {applyEditKey, emptyTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
+import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
+import {useGlyphs} from '../theme.ts';
 
 /** `bindings` are the commands that were active when the palette was opened. */
 type PaletteState = {readonly kind: 'palette'; readonly bindings: readonly Binding[]; readonly line: TextInput; readonly position: ListPosition};

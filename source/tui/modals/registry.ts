@@ -1,6 +1,6 @@
 import type {ComponentType} from 'react';
-import type {ViewProperties} from '../components/shown-model.ts';
-import type {Modal} from '../state/modal.ts';
+import type {ViewProperties} from '../components/span.ts';
+import type {Modal} from '../state/screen.ts';
 import {promptModal, PromptView} from './ask.tsx';
 import {filterModal, FilterView} from './filter.tsx';
 import {helpModal, HelpView} from './help.tsx';

@@ -1,15 +1,14 @@
-import {formatPercent} from '../../core/text/numbers.ts';
-import {formatShortDuration} from '../../core/text/times.ts';
-import {formatKeyName, type Binding} from '../keys/binding.ts';
+import {formatPercent} from '../../shared/format.ts';
+import {formatShortDuration} from '../../shared/time.ts';
+import {formatKeyName, type Binding} from '../keys/table.ts';
 import {getModal, type ModalModel} from '../modals/registry.ts';
 import {getScreen, type ScreenModel} from '../screens/registry.ts';
+import {isTerminalLargeEnough} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
 import type {LoadState} from '../state/loading.ts';
 import {withTone, type Tone, type TonedText} from '../state/model.ts';
 import type {TabLabel} from '../state/screen.ts';
-import {isTerminalLargeEnough} from '../state/size.ts';
-import {getActiveBindings} from './bindings.ts';
-import {getBodyHeight, getFooterHeight, getScreenContext, getTopModal, getTopScreen, type RootState} from './state.ts';
+import {getActiveBindings, getBodyHeight, getFooterHeight, getScreenContext, getTopModal, getTopScreen, type RootState} from './state.ts';
 
 type RawHeaderModel = {
 	readonly crumbs: readonly string[];

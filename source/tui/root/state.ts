@@ -1,9 +1,10 @@
+import type {Keystroke} from '../keys/keystroke.ts';
+import {bind, type Binding} from '../keys/table.ts';
 import {getModal, type ModalState} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
-import type {EffectMode, EffectName} from '../state/effect.ts';
+import type {EffectEvent, EffectMode, EffectName, ReleaseName} from '../state/effect.ts';
+import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
-import type {TerminalSize} from '../state/size.ts';
-import type {UiSettings, HelmState, ScreenContext} from '../state/surroundings.ts';
 
 /** A screen on the navigation stack. Effect events are routed to it by `id`. */
 type ScreenLayer = {readonly id: string; readonly state: ScreenState};
@@ -53,3 +54,49 @@ export const getBodyHeight = (state: RootState): number => Math.max(state.size.r
 export const getScreenContext = (state: RootState): ScreenContext => ({
 	...state.environment, size: state.size, height: getBodyHeight(state), now: state.now, helm: state.helm,
 });
+
+/** Whether an action is currently changing the cluster. */
+export const isWriting = ({running}: RootState): boolean => running.some(({mode}) => mode === 'exclusive');
+
+const getQuitDisabledReason = (state: RootState): string => {
+	const {state: screen} = getTopScreen(state);
+	return getScreen(screen.kind).busyReason?.(screen) ?? 'an action is running';
+};
+
+const getGlobalBindings = (state: RootState): readonly Binding[] => [
+	bind('palette', {hint: state.screens.length === 1}),
+	bind('help', {hint: true}),
+	bind('redraw'),
+	bind('suspend'),
+	bind('stop', {label: state.running.length === 0 ? 'quit' : 'cancel loading; press again to quit'}),
+	bind('quit', {hint: state.screens.length === 1, unavailable: isWriting(state) ? getQuitDisabledReason(state) : (state.screens.length === 1 ? null : 'press Escape to return to the release list, then quit')}),
+];
+
+const disableIfReadOnly = (binding: Binding, isReadOnly: boolean): Binding => isReadOnly && binding.danger && binding.unavailable === null ? {...binding, unavailable: 'this session was started with --read-only'} : binding;
+
+const disableIfOffline = (binding: Binding, {backend}: RootState['environment']): Binding => backend === 'folder' && binding.verb === 'server' ? {...binding, unavailable: 'there is no API server when viewing local files'} : binding;
+
+/** Returns the bindings of the top modal or screen, followed by the global bindings. */
+export const getActiveBindings = (state: RootState): readonly Binding[] => {
+	const modal = getTopModal(state);
+	const {state: screen} = getTopScreen(state);
+	const localBindings = modal === null ? getScreen(screen.kind).bindings(screen) : getModal(modal.kind).bindings;
+	// A modal may accept text input, so only non-printing global keys stay active.
+	const globalBindings = modal === null ? getGlobalBindings(state) : getGlobalBindings(state).filter(({verb}) => ['stop', 'suspend', 'redraw'].includes(verb));
+	// Local files are read-only too, but a rollback can still be previewed. The plan itself reports that it cannot run.
+	const isReadOnly = state.environment.readOnly && state.environment.backend !== 'folder';
+	const verbs = new Set(localBindings.map(({verb}) => verb));
+	return [...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))].map(binding => disableIfOffline(disableIfReadOnly(binding, isReadOnly), state.environment));
+};
+
+/** The release named on the command line, as `NAME` or `NAME@REVISION`. */
+export type InitialRelease = ReleaseName & {readonly revision: number | null};
+
+/** An event dispatched to the UI store. `now` is the local time in milliseconds since the epoch. */
+export type UiMessage =
+	| {readonly kind: 'started'; readonly now: number; readonly release?: InitialRelease | null | undefined}
+	| {readonly kind: 'key'; readonly key: Keystroke; readonly now: number}
+	| {readonly kind: 'paste'; readonly text: string; readonly now: number}
+	| {readonly kind: 'resized'; readonly size: TerminalSize; readonly now: number}
+	| {readonly kind: 'passed'; readonly now: number}
+	| {readonly kind: 'effect'; readonly owner: string; readonly event: EffectEvent; readonly now: number};

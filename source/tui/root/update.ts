@@ -1,15 +1,11 @@
-import {findBinding} from '../keys/binding.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
-import type {KeyCommand} from '../keys/table.ts';
+import {findBinding, type KeyCommand} from '../keys/table.ts';
 import {getModal, isModal} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
-import {writeEffects, type RuntimeCommand, type EffectEvent} from '../state/effect.ts';
+import {writeEffects, type EffectEvent, type RuntimeCommand} from '../state/effect.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
-import type {ModalEvent} from '../state/modal.ts';
-import type {ScreenUpdate, ScreenEvent} from '../state/outcome.ts';
-import {getActiveBindings, isWriting} from './bindings.ts';
-import type {InitialRelease, UiMessage} from './message.ts';
-import {getBodyHeight, getScreenContext, getTopModal, getTopScreen, type RootState} from './state.ts';
+import type {ModalEvent, ScreenEvent, ScreenUpdate} from '../state/screen.ts';
+import {getActiveBindings, getBodyHeight, getScreenContext, getTopModal, getTopScreen, isWriting, type InitialRelease, type RootState, type UiMessage} from './state.ts';
 
 type RootUpdate = {readonly state: RootState; readonly commands: readonly RuntimeCommand[]};
 

@@ -1,6 +1,6 @@
-import {fail, type Result} from '../../core/problem/problem.ts';
-import type {AsyncTask} from '../../ports/step.ts';
-import type {Effect, EffectEvent, EffectReport, EffectName, EffectSignatures} from '../state/effect.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
+import {fail, type Result} from '../../shared/result.ts';
+import type {Effect, EffectEvent, EffectName, EffectReport, EffectSignatures} from '../state/effect.ts';
 
 export type EffectHandlers = {readonly [U in EffectName]: (input: EffectSignatures[U]['input'], signal: AbortSignal) => AsyncTask<EffectSignatures[U]['value']>};
 

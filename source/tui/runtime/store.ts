@@ -1,3 +1,5 @@
+import type {Clock} from '../../shared/clock.ts';
+
 type Dispatch<M> = (message: M) => void;
 
 /** Keeps the UI state outside React. */
@@ -66,4 +68,20 @@ export const createStore = <S, M, C>({initial, update, perform}: StoreOptions<S,
 		},
 		dispatch,
 	};
+};
+
+/** Used while an effect is running or displayed ages are in seconds. */
+const activeTickIntervalMs = 1000;
+
+/** Used once displayed ages are in minutes. */
+const idleTickIntervalMs = 5000;
+
+/** Reports the current time periodically until the signal aborts. */
+export const runTicker = async (clock: Clock, signal: AbortSignal, isIdle: () => boolean, onTick: (now: number) => void): Promise<void> => {
+	while (!signal.aborted) {
+		await clock.sleep(isIdle() ? idleTickIntervalMs : activeTickIntervalMs, signal);
+		if (!signal.aborted) {
+			onTick(clock.now());
+		}
+	}
 };

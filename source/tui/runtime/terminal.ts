@@ -1,3 +1,6 @@
+import type {RuntimeCommand} from '../state/effect.ts';
+import type {EffectRunner} from './runner.ts';
+
 /** Terminal operations other than rendering. */
 export type TerminalControls = {
 	/** Copies text to the clipboard of the user's terminal. */
@@ -29,4 +32,39 @@ export const buildClipboardSequence = (text: string, environment: Readonly<Recor
 	}
 
 	return (environment['TERM'] ?? '').startsWith('screen') ? Array.from({length: Math.ceil(sequence.length / gnuScreenChunkBytes)}, (_, index) => `${escapeCharacter}P${sequence.slice(index * gnuScreenChunkBytes, (index + 1) * gnuScreenChunkBytes)}${escapeCharacter}\\`).join('') : sequence;
+};
+
+/** Executes the commands returned by the reducer, using the effect runner or the terminal. */
+export const createCommandHandler = (runner: EffectRunner, terminal: TerminalControls) => (command: RuntimeCommand): void => {
+	switch (command.kind) {
+		case 'run': {
+			runner.run(command.effect);
+			break;
+		}
+
+		case 'stop': {
+			runner.stop(command.owner, command.key, command.writes);
+			break;
+		}
+
+		case 'copy': {
+			terminal.copy(command.text);
+			break;
+		}
+
+		case 'redraw': {
+			terminal.redraw();
+			break;
+		}
+
+		case 'suspend': {
+			terminal.suspend();
+			break;
+		}
+
+		case 'quit': {
+			terminal.quit();
+			break;
+		}
+	}
 };

@@ -5,8 +5,8 @@ All I/O stays on the main thread and is called from the worker, so there is stil
 runner and one journal. The CLI calls the same use cases directly.
 */
 import {Worker, type MessagePort} from 'node:worker_threads';
-import {createRedactor} from '../../core/redact/create-redactor.ts';
-import type {Session} from '../../ports/session.ts';
+import {createRedactor} from '../../redact/redactor.ts';
+import type {Session} from '../../session/types.ts';
 import type {EffectName} from '../state/effect.ts';
 import type {EffectHandlers} from './runner.ts';
 import {openChannel, type RemoteFunction} from './thread-channel.ts';

@@ -1,15 +1,13 @@
 import type {ComponentType} from 'react';
-import type {ViewProperties} from '../components/shown-model.ts';
-import {TextScreenView} from '../components/text-view.tsx';
+import type {ViewProperties} from '../components/span.ts';
+import {TextScreenView} from '../components/text-pane.tsx';
+import type {UiSettings} from '../state/environment.ts';
 import type {Screen} from '../state/screen.ts';
-import type {UiSettings} from '../state/surroundings.ts';
 import {backupsScreen} from './backups/model.ts';
 import {BackupsView} from './backups/view.tsx';
 import {diffScreen} from './diff/model.ts';
 import {groupScreen} from './group/model.ts';
 import {resourceScreen} from './object/model.ts';
-import {runbookScreen} from './page/model.ts';
-import {RunbookView} from './page/view.tsx';
 import {planScreen} from './plan/model.ts';
 import {PlanView} from './plan/view.tsx';
 import {releaseScreen} from './release/model.ts';
@@ -18,6 +16,8 @@ import {releasesScreen} from './releases/model.ts';
 import {ReleasesView} from './releases/view.tsx';
 import {repairsScreen} from './repairs/model.ts';
 import {RepairsView} from './repairs/view.tsx';
+import {runbookScreen} from './runbook/model.ts';
+import {RunbookView} from './runbook/view.tsx';
 
 const screens = {
 	backups: {...backupsScreen, view: BackupsView},

@@ -1,21 +1,21 @@
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
-import type {SideBySideRow} from '../../core/drift/side-by-side.ts';
-import type {ResourceSection} from '../../core/drift/tell-block.ts';
-import type {DriftSummary, ObjectDrift} from '../../core/drift/types.ts';
-import type {GroupOutcome, GroupPlan} from '../../core/group/types.ts';
-import type {HelmBinary} from '../../core/helm/found.ts';
-import type {History, ReleaseReference, ReleaseRow, Revision} from '../../core/ledger/types.ts';
-import type {StoredObject} from '../../core/object/stored-object.ts';
-import type {RepairSuggestion} from '../../core/plan/repair/types.ts';
-import type {FormattedPlan} from '../../core/plan/tell-objects.ts';
-import type {Plan} from '../../core/plan/types.ts';
-import type {StyledLine} from '../../core/print/told.ts';
-import type {AppError, Result} from '../../core/problem/problem.ts';
-import type {AuditEntry} from '../../core/report/acts.ts';
-import type {LocalBackup} from '../../core/report/own-backup.ts';
-import type {Triage} from '../../core/runbook/types.ts';
-import type {ReleaseRecordListing} from '../../ports/ledger-store.ts';
-import type {TaskUpdate} from '../../ports/step.ts';
+import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
+import type {FormattedPlan} from '../../actions/plan/format.ts';
+import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
+import type {Plan} from '../../actions/plan/types.ts';
+import type {AuditEntry} from '../../audit/entries.ts';
+import type {ResourceSection} from '../../drift/format.ts';
+import type {SideBySideRow} from '../../drift/side-by-side.ts';
+import type {DriftSummary, ObjectDrift} from '../../drift/types.ts';
+import type {HelmBinary} from '../../helm/types.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
+import type {ReleaseRecordListing} from '../../release/storage/types.ts';
+import type {TaskUpdate} from '../../shared/progress.ts';
+import type {AppError, Result} from '../../shared/result.ts';
+import type {StyledLine} from '../../shared/styled-line.ts';
+import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
+import type {Triage} from '../../triage/types.ts';
 
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 

@@ -31,3 +31,41 @@ export type Intent =
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
 
 export const copyToClipboard = (text: string): Intent => ({kind: 'copy', text, notice: `Sent to the terminal's clipboard: ${text}`});
+
+/**
+ * A prompt with one or more steps. Each answer must equal the step's `expected` value, or be non-empty if that is null.
+ */
+export type Question = {
+	/** Identifies the prompt in the answer event. */
+	readonly id: string;
+	readonly title: string;
+	readonly lines: readonly string[];
+	readonly steps: readonly QuestionStep[];
+};
+
+type QuestionStep = {readonly prompt: string; readonly expected: string | null};
+
+/** The user confirms the protected context, then each paused GitOps owner, and finally the target of the action. */
+export const buildConfirmationSteps = (context: string | null, owners: readonly string[], targetStep: QuestionStep): readonly QuestionStep[] => [
+	...context === null ? [] : [{prompt: 'context:', expected: context}],
+	...owners.map(expected => ({prompt: 'paused GitOps owner:', expected})),
+	targetStep,
+];
+
+/**
+ * The user's confirmation that the Helm client that wrote a pending revision is dead. It applies only to that revision,
+ * because a later one may belong to a running client.
+ */
+export type LockOverride = {readonly revision: number; readonly reason: string};
+
+export const buildLockOverridePrompt = (release: string, revision: number): Question => ({
+	id: 'client-dead',
+	title: `Is the Helm client that wrote revision ${revision} of ${release} dead?`,
+	lines: [
+		'Confirming treats the lock as stale without waiting. A rollback records your reason in the journal.',
+		'If the client is still running, it may overwrite your next change.',
+	],
+	steps: [{prompt: 'How do you know?', expected: null}],
+});
+
+export const formatExpiredOverride = ({revision}: LockOverride): string => `The latest revision changed, so your override for revision ${revision} no longer applies.`;

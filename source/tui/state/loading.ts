@@ -1,4 +1,4 @@
-import type {AppError} from '../../core/problem/problem.ts';
+import type {AppError} from '../../shared/result.ts';
 import type {EffectReport} from './effect.ts';
 
 /** `total` is null while it is unknown. */

@@ -1,5 +1,10 @@
+import type {LineStyle} from '../../shared/styled-line.ts';
 import type {KeyCommand} from '../keys/table.ts';
-import {countFittingLines, countFittingLinesBefore, getSplitPaneWidth, getMaxScrollTop, type Viewport, type TextPane} from './pane-rows.ts';
+import type {ScreenContext} from './environment.ts';
+import type {Intent} from './intent.ts';
+import type {Tone} from './model.ts';
+import {nextState, withIntents, type ScreenUpdate} from './screen.ts';
+import {countFittingLines, countFittingLinesBefore, getMaxScrollTop, getSplitPaneWidth, getTextViewport, type TextPane, type Viewport} from './text-rows.ts';
 
 export const emptyPane: TextPane = {
 	lines: [], beside: null, cursor: null, top: 0, left: 0, wrap: false, query: '', matches: [], match: null,
@@ -195,4 +200,56 @@ export const selectPane = (pane: TextPane, viewport: Viewport): PaneModel => {
 		matchAt: pane.cursor !== null || line === null || line < top || line >= top + viewport.height ? null : line - top,
 		where: formatPanePosition(pane, top, viewport),
 	};
+};
+
+/** The scrolled pane, or a message if there is no further change to jump to. */
+type ChangeJumpResult = {readonly pane: TextPane; readonly intents: readonly []} | {readonly pane: null; readonly intents: readonly [Intent]};
+
+/** Jumps to the next or previous change. `what` is the noun for the message displayed when there is none. */
+export const jumpToChange = (pane: TextPane, lines: ReadonlyArray<{readonly change: boolean}>, {verb, what, room: viewport}: {readonly verb: KeyCommand; readonly what: string; readonly room: Viewport}): ChangeJumpResult => {
+	const isDown = verb === 'next';
+	const found = revealNextLine(pane, lines.flatMap(({change}, index) => change ? [index] : []), isDown ? 1 : -1, viewport);
+	return found === null
+		? {pane: null, intents: [{kind: 'flash', tone: 'said', text: `No other ${what} ${isDown ? 'below' : 'above'}.`}]}
+		: {pane: found, intents: []};
+};
+
+/** Scrollable text with a title. `aside` is an optional legend, and `tones` has the style of each visible line. */
+export type TextModel = {readonly kind: 'text'; readonly title: string; readonly where: string; readonly aside: string | null; readonly pane: PaneModel; readonly tones: readonly Tone[] | null};
+
+/** A loading message or an error that replaces the screen content. */
+export type NoticeModel = {readonly kind: 'said'; readonly title: string; readonly hint: string | null; readonly tone: Tone};
+
+export const createNotice = (title: string, tone: Tone = 'quiet', hint: string | null = null): NoticeModel => ({
+	kind: 'said', title, hint, tone,
+});
+
+/** Handles the commands shared by diff screens: jumping between changes, searching, scrolling and going back. */
+export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(state: S, lines: ReadonlyArray<{readonly change: boolean}>, verb: KeyCommand, context: ScreenContext): ScreenUpdate<S> => {
+	const viewport = getTextViewport(context);
+	switch (verb) {
+		case 'next':
+		case 'previous': {
+			const {pane, intents} = jumpToChange(state.pane, lines, {verb, what: 'difference', room: viewport});
+			return pane === null ? withIntents(state, ...intents) : nextState({...state, pane});
+		}
+
+		case 'filter': {
+			return withIntents(state, {kind: 'filter', text: state.pane.query, prompt: '/'});
+		}
+
+		case 'back': {
+			return withIntents(state, {kind: 'back'});
+		}
+
+		default: {
+			const pane = handlePaneCommand(state.pane, verb, viewport);
+			return nextState(pane === null ? state : {...state, pane});
+		}
+	}
+};
+
+/** The two sides of a diff avoid red and green, which would suggest bad and good. Their markers distinguish them. */
+export const diffLineTones: Readonly<Record<LineStyle, Tone>> = {
+	good: 'fine', attention: 'attention', bad: 'bad', quiet: 'quiet', strong: 'strong', before: 'progress', after: 'attention', plain: 'plain',
 };

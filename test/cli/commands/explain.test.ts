@@ -1,9 +1,9 @@
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {stripControlCharacters} from '../../../source/core/text/sanitise.ts';
-import {messages} from '../../core/explain/messages.ts';
-import {leaksIn} from '../../plant/leaks.ts';
-import {plantedDescription, plantedOutput} from '../../plant/manifest.ts';
+import {stripControlCharacters} from '../../../source/shared/safe-text.ts';
+import {messages} from '../../explain/messages.ts';
+import {leaksIn} from '../../support/secrets/leaks.ts';
+import {plantedDescription, plantedOutput} from '../../support/secrets/manifest.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
 

@@ -1,9 +1,9 @@
 /** `group` from the command line, on a cluster in memory with five releases: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
-import {runWithAllCommands} from '../../../source/cli/every-command.ts';
-import {ok} from '../../../source/core/problem/problem.ts';
-import type {Session} from '../../../source/ports/session.ts';
-import {newestOf, shopWorld, type GroupWorld} from '../../use-cases/group-world.ts';
+import {runWithAllCommands} from '../../../source/cli/registry.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {ok} from '../../../source/shared/result.ts';
+import {newestOf, shopWorld, type GroupWorld} from '../../shared/group-world.ts';
 import {sessionWith} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {oneWorld} from '../one-world.ts';

@@ -1,9 +1,9 @@
 /** `repair` from the command line, on a cluster in memory: what it lists, what each repair writes, and how it exits. */
 import {describe, expect, it} from 'vitest';
-import {decodeRecord} from '../../../source/core/record/decode-record.ts';
-import {configMaps, hookOf, marks, objectOf, type Told} from '../../core/plan/release.ts';
-import {worldOf, writeAs, type RollbackWorld} from '../../use-cases/rollback-world.ts';
-import {live} from '../../use-cases/writes-world.ts';
+import {decodeRecord} from '../../../source/release/record/decode-record.ts';
+import {configMaps, hookOf, marks, objectOf, type Told} from '../../actions/plan/release.ts';
+import {live} from '../../actions/writes/writes-world.ts';
+import {worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli, confirmed, planOf as planOfLine, type PrintedPlan} from '../command-line.ts';
 
 const planOf = async (line: readonly string[], world: RollbackWorld): Promise<PrintedPlan> => planOfLine(['repair', 'web', ...line], world);

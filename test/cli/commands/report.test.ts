@@ -1,9 +1,9 @@
 /** `report`, and what `history` shows of our own acts, from the command line on a cluster in memory. */
 import {describe, expect, it} from 'vitest';
-import {ok} from '../../../source/core/problem/problem.ts';
-import {configMaps} from '../../core/plan/release.ts';
-import {worldOf, type RollbackWorld} from '../../use-cases/rollback-world.ts';
-import {confirmUnlock, stuck, valueIn, worldFor} from '../../use-cases/writes-world.ts';
+import {ok} from '../../../source/shared/result.ts';
+import {configMaps} from '../../actions/plan/release.ts';
+import {confirmUnlock, stuck, valueIn, worldFor} from '../../actions/writes/writes-world.ts';
+import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli} from '../command-line.ts';
 
 const {signal} = new AbortController();

@@ -1,10 +1,10 @@
 /** `rollback` from the command line, on a cluster in memory: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
-import {runWithAllCommands} from '../../../source/cli/every-command.ts';
-import {ok} from '../../../source/core/problem/problem.ts';
-import type {Session} from '../../../source/ports/session.ts';
-import {configMaps, marks, objectOf, type Told} from '../../core/plan/release.ts';
-import {ledgerOf, worldOf, type RollbackWorld} from '../../use-cases/rollback-world.ts';
+import {runWithAllCommands} from '../../../source/cli/registry.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {ok} from '../../../source/shared/result.ts';
+import {configMaps, marks, objectOf, type Told} from '../../actions/plan/release.ts';
+import {ledgerOf, worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli as cliOn} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {oneWorld} from '../one-world.ts';

@@ -1,8 +1,8 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {leaksIn} from '../../plant/leaks.ts';
-import {plantedOutput} from '../../plant/manifest.ts';
+import {leaksIn} from '../../support/secrets/leaks.ts';
+import {plantedOutput} from '../../support/secrets/manifest.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
 

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {formatMarkdownList, formatMarkdownCodeBlock, escapeMarkdownInline, renderSafeMarkdownTable} from '../../../source/cli/output/markdown.ts';
-import {safeLiteral, type SafeText} from '../../../source/core/text/shown.ts';
+import {escapeMarkdownInline, formatMarkdownCodeBlock, formatMarkdownList, renderSafeMarkdownTable} from '../../../source/cli/commands/report.ts';
+import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 
 const told = (text: string): SafeText => text as SafeText;
 

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {createOutput} from '../../../source/cli/output/output.ts';
-import {fail, ok} from '../../../source/core/problem/problem.ts';
-import {safeLiteral} from '../../../source/core/text/shown.ts';
-import type {AsyncTask} from '../../../source/ports/step.ts';
+import type {AsyncTask} from '../../../source/shared/progress.ts';
+import {fail, ok} from '../../../source/shared/result.ts';
+import {safeLiteral} from '../../../source/shared/safe-text.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {plainRedactor} from './plain-redactor.ts';
 

@@ -1,5 +1,5 @@
-import type {Redactor} from '../../../source/core/redact/redactor.ts';
-import type {SafeText} from '../../../source/core/text/shown.ts';
+import type {Redactor} from '../../../source/redact/types.ts';
+import type {SafeText} from '../../../source/shared/safe-text.ts';
 
 const nothing = (): void => undefined;
 

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {createTableCell, formatTerminalTable} from '../../../source/cli/output/table.ts';
-import {safeLiteral, type SafeText} from '../../../source/core/text/shown.ts';
-import {getDisplayWidth} from '../../../source/core/text/width.ts';
+import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
+import {getDisplayWidth} from '../../../source/shared/text-layout.ts';
 
 const head = [
 	{title: safeLiteral('NAME'), align: 'left', least: 6},

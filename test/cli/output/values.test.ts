@@ -1,12 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import {colorize, shouldUseColor} from '../../../source/cli/output/colour.ts';
-import {createOutput} from '../../../source/cli/output/output.ts';
-import {revealText} from '../../../source/cli/output/reveal.ts';
-import {stringifySafeJson, toSafeJson} from '../../../source/cli/output/shown-json.ts';
-import {getStatusTone, sanitizeReleaseStatus} from '../../../source/cli/output/status.ts';
-import {toUtcTimestamp} from '../../../source/cli/output/time.ts';
-import type {JsonValue} from '../../../source/core/record/types.ts';
-import {safeLiteral, type SafeText} from '../../../source/core/text/shown.ts';
+import {colorize, getStatusTone, sanitizeReleaseStatus, shouldUseColor} from '../../../source/cli/output/color.ts';
+import {toUtcTimestamp} from '../../../source/cli/output/json.ts';
+import {createOutput, stringifySafeJson, toSafeJson} from '../../../source/cli/output/output.ts';
+import {revealText} from '../../../source/cli/output/record-part.ts';
+import type {JsonValue} from '../../../source/shared/json.ts';
+import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 import {createHost} from '../host.ts';
 import {plainRedactor} from './plain-redactor.ts';
 

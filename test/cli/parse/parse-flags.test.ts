@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {globalFlags, createOutputFlag} from '../../../source/cli/parse/global-flags.ts';
-import {parseFlags, splitCommand} from '../../../source/cli/parse/parse-flags.ts';
-import {defineOptionalChoiceFlag, defineValueFlag, defineBooleanFlag} from '../../../source/core/command/flags.ts';
+import {parseFlags, splitCommand} from '../../../source/cli/parse/flags.ts';
+import {createOutputFlag, globalFlags} from '../../../source/cli/parse/global-flags.ts';
+import {defineBooleanFlag, defineOptionalChoiceFlag, defineValueFlag} from '../../../source/shared/flags.ts';
 
 const known = [...globalFlags, createOutputFlag(['table', 'json']), defineBooleanFlag('no-hooks', 'no hooks'), defineValueFlag('acknowledge CODE', 'list', 'lift a stop'), defineOptionalChoiceFlag('wait', ['watcher', 'legacy'], 'watcher', 'how to wait')];
 const commands = ['list', 'history', 'show'];

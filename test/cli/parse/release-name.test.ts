@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {parseReleaseArgument} from '../../../source/cli/parse/release-name.ts';
-import {fail, ok} from '../../../source/core/problem/problem.ts';
+import {parseReleaseArgument} from '../../../source/cli/parse/arguments.ts';
+import {fail, ok} from '../../../source/shared/result.ts';
 
 const parse = (word: string, namespace: string | null = null, revisions = true) => parseReleaseArgument(word, {namespace, revisions});
 

@@ -1,7 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {globalFlags} from '../../../source/cli/parse/global-flags.ts';
-import {parseFlags} from '../../../source/cli/parse/parse-flags.ts';
-import {parseSessionOptions} from '../../../source/cli/parse/session-options.ts';
+import {parseFlags} from '../../../source/cli/parse/flags.ts';
+import {globalFlags, parseSessionOptions} from '../../../source/cli/parse/global-flags.ts';
 
 const optionsOf = (...tokens: string[]) => {
 	const parsed = parseFlags(tokens, globalFlags, '');

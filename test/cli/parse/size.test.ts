@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {parseSize} from '../../../source/cli/parse/size.ts';
+import {parseSize} from '../../../source/cli/parse/flags.ts';
 
 describe('sizes', () => {
 	it.each([

@@ -1,8 +1,6 @@
-import {lookupField} from '../../../source/core/drift/fields/steps.ts';
-import type {FieldPath} from '../../../source/core/drift/path.ts';
-import type {DriftChangeType} from '../../../source/core/drift/types.ts';
-import {isMapping} from '../../../source/core/record/json-kinds.ts';
-import type {JsonValue} from '../../../source/core/record/types.ts';
+import type {DriftChangeType} from '../../../source/drift/types.ts';
+import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
+import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {Trial} from '../harness/trial.ts';
 import type {Edit} from './editor.ts';
 

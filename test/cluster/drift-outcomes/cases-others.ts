@@ -1,5 +1,5 @@
 /** Services, autoscalers, budgets, roles, routes, claims and a custom resource. */
-import type {JsonValue} from '../../../source/core/record/types.ts';
+import type {JsonValue} from '../../../source/shared/json.ts';
 import {acted, edited, look, named, object, type Case, type Document} from './case.ts';
 
 type Parts = Readonly<Record<string, JsonValue>>;

@@ -1,5 +1,5 @@
 /** ConfigMaps, Secrets and whole objects: every way in which a field or an object comes to differ. */
-import type {JsonValue} from '../../../source/core/record/types.ts';
+import type {JsonValue} from '../../../source/shared/json.ts';
 import {apply} from '../harness/trial.ts';
 import {acted, edited, look, object, type Case, type Document} from './case.ts';
 

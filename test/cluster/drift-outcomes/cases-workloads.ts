@@ -1,5 +1,5 @@
 /** Deployments, StatefulSets, DaemonSets and CronJobs: fields by fields, and the ways in which putting them back is refused. */
-import type {JsonValue} from '../../../source/core/record/types.ts';
+import type {JsonValue} from '../../../source/shared/json.ts';
 import {until, type Trial} from '../harness/trial.ts';
 import {acted, edited, look, named, object, type Case, type Document} from './case.ts';
 

@@ -2,8 +2,7 @@
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import {isMapping} from '../../../source/core/record/json-kinds.ts';
-import type {JsonValue} from '../../../source/core/record/types.ts';
+import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {Programs} from '../harness/tool-list.ts';
 import {openTrial, type Major, type Trial} from '../harness/trial.ts';
 import type {Case, Document} from './case.ts';

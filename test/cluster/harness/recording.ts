@@ -2,8 +2,8 @@
 import {mkdir, rm, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {stringify} from 'yaml';
-import type {ServedKind} from '../../../source/ports/cluster.ts';
-import type {FullyRecordedKind} from '../../../source/ports/scenario.ts';
+import type {ServedKind} from '../../../source/kubernetes/types.ts';
+import type {FullyRecordedKind} from '../../../source/offline/scenario.ts';
 import {groupOf} from '../incidents/around.ts';
 import type {Incident} from '../incidents/incident.ts';
 import {createStabiliser, recordingEnds} from './stable.ts';

@@ -1,6 +1,6 @@
 /** Makes a recording say the same whenever it is made: times moved to one day, identifiers counted, names of the trial replaced. */
 import {gunzipSync} from 'node:zlib';
-import {encodeRelease} from '../../../source/core/record/encode.ts';
+import {encodeRelease} from '../../../source/release/record/encode.ts';
 
 /** The moment that every recording ends at. */
 export const recordingEnds = Date.parse('2026-11-02T03:14:09Z');

@@ -1,6 +1,7 @@
 /** What Helm created, deleted and wrote, by the API server's own audit log. */
-import {formatResourceAddress, getApiGroup} from '../../../source/core/manifest/address.ts';
-import type {ServedKind} from '../../../source/ports/cluster.ts';
+import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
+import type {ServedKind} from '../../../source/kubernetes/types.ts';
+import {formatResourceAddress} from '../../../source/manifest/address.ts';
 import {eventsSince, type AuditEvent} from '../harness/audit-log.ts';
 
 /** Addresses of the objects that were created and deleted, in order; those of Helm's own records are left out. */

@@ -1,13 +1,11 @@
 /** Rehearses a rollback by the product, lets the real Helm do it, and compares what was said with what came of it. */
 import process from 'node:process';
-import {acknowledgeableBlockerCodes} from '../../../source/core/plan/stops/stop.ts';
-import type {RollbackPlan} from '../../../source/core/plan/types.ts';
-import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
-import {isMapping} from '../../../source/core/record/json-kinds.ts';
-import {isJsonEqual} from '../../../source/core/record/same-value.ts';
-import type {JsonValue} from '../../../source/core/record/types.ts';
-import type {Session} from '../../../source/ports/session.ts';
-import {planRollback} from '../../../source/use-cases/rehearse-rollback.ts';
+import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
+import {acknowledgeableBlockerCodes} from '../../../source/actions/preflight/blocker.ts';
+import {planRollback} from '../../../source/actions/rollback/collect.ts';
+import type {PolicyFlags} from '../../../source/config/policy.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {isJsonEqual, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import {essence} from '../drift-outcomes/run.ts';
 import {sessionOn} from '../harness/session.ts';
 import type {Major, Trial} from '../harness/trial.ts';

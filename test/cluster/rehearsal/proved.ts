@@ -1,6 +1,6 @@
 /** The two halves of a proof of a plan that Helm carries out: the rehearsal stores nothing, and the real Helm does what was said. */
 import {inject} from 'vitest';
-import type {Session} from '../../../source/ports/session.ts';
+import type {Session} from '../../../source/session/types.ts';
 import {endOfLog} from '../harness/audit-log.ts';
 import type {Major, Trial} from '../harness/trial.ts';
 import {askedSince, auditedSince, type Audited} from './audited.ts';

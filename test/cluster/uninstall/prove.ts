@@ -1,9 +1,9 @@
 /** Rehearses an uninstall by the product, lets the real Helm do it, and compares what was said with what the API server's audit log shows. */
-import {acknowledgeableBlockerCodes} from '../../../source/core/plan/stops/stop.ts';
-import type {UninstallPlan} from '../../../source/core/plan/uninstall/types.ts';
-import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
-import {drainSteps} from '../../../source/use-cases/progress.ts';
-import {planUninstall} from '../../../source/use-cases/rehearse-uninstall.ts';
+import {acknowledgeableBlockerCodes} from '../../../source/actions/preflight/blocker.ts';
+import {planUninstall} from '../../../source/actions/uninstall/collect.ts';
+import type {UninstallPlan} from '../../../source/actions/uninstall/types.ts';
+import type {PolicyFlags} from '../../../source/config/policy.ts';
+import {drainSteps} from '../../../source/shared/progress.ts';
 import type {Major, Trial} from '../harness/trial.ts';
 import {sessionFor} from '../rehearsal/prove.ts';
 import {runByHelm, sorted, storingNothing} from '../rehearsal/proved.ts';

@@ -1,5 +1,5 @@
 /** Releases to take away, each with what the rehearsal must find. */
-import type {PolicyFlags} from '../../../source/core/policy/policy.ts';
+import type {PolicyFlags} from '../../../source/config/policy.ts';
 import {apply, chart, majors, type Major, type Trial} from '../harness/trial.ts';
 import {applyOutside, defineWidgets, guard, restrict, volumesFor, widgets} from '../incidents/around.ts';
 

@@ -1,17 +1,11 @@
 import {render} from 'ink-testing-library';
 import {describe, expect, it} from 'vitest';
-import {safeLiteral, type SafeText} from '../../../source/core/text/shown.ts';
-import {renderHeader, type HeaderModel} from '../../../source/tui/components/header.ts';
-import {renderHintBar} from '../../../source/tui/components/hints.ts';
-import {renderInputLine} from '../../../source/tui/components/input-line.ts';
-import {Line} from '../../../source/tui/components/line.tsx';
-import {Lines} from '../../../source/tui/components/lines.tsx';
-import {truncatePieces, gap, line, piece, measurePieces, justifyLine, type LineSpec} from '../../../source/tui/components/piece.ts';
-import {renderPinnedLayout} from '../../../source/tui/components/pinned.ts';
-import {fitQualifiedName} from '../../../source/tui/components/qualified.ts';
-import {renderTabBar} from '../../../source/tui/components/tabs.ts';
-import {renderTextPane} from '../../../source/tui/components/text-pane.ts';
-import {getGlyphs} from '../../../source/tui/theme/glyphs.ts';
+import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
+import {renderHeader, renderHintBar, renderTabBar, type HeaderModel} from '../../../source/tui/components/bars.ts';
+import {Line, Lines, renderInputLine, renderPinnedLayout} from '../../../source/tui/components/lines.tsx';
+import {fitQualifiedName, gap, justifyLine, line, measurePieces, piece, truncatePieces, type LineSpec} from '../../../source/tui/components/span.ts';
+import {renderTextPane} from '../../../source/tui/components/text-pane.tsx';
+import {getGlyphs} from '../../../source/tui/theme.ts';
 
 const glyphs = getGlyphs(true);
 const text = (raw: string): SafeText => raw as SafeText;

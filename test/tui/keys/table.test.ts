@@ -1,6 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {bind, findBinding} from '../../../source/tui/keys/binding.ts';
-import {keyTable, type KeyCommand} from '../../../source/tui/keys/table.ts';
+import {bind, findBinding, keyTable, type KeyCommand} from '../../../source/tui/keys/table.ts';
 
 const verbs = Object.keys(keyTable) as KeyCommand[];
 

@@ -1,6 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {bind} from '../../../source/tui/keys/binding.ts';
-import type {KeyCommand} from '../../../source/tui/keys/table.ts';
+import {bind, type KeyCommand} from '../../../source/tui/keys/table.ts';
 import {searchCommands} from '../../../source/tui/modals/palette.tsx';
 
 /** What the command palette finds by a few letters. */

@@ -1,5 +1,5 @@
-import type {ReleaseRow} from '../../../source/core/ledger/types.ts';
-import type {StoredObject} from '../../../source/core/object/stored-object.ts';
+import type {StoredObject} from '../../../source/kubernetes/object-metadata.ts';
+import type {ReleaseRow} from '../../../source/release/history/types.ts';
 import type {LoadedReleaseList} from '../../../source/tui/state/effect.ts';
 
 const objectOf = (name: string): StoredObject => ({

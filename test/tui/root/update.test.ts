@@ -1,12 +1,11 @@
 import {describe, expect, it} from 'vitest';
-import {fail, ok} from '../../../source/core/problem/problem.ts';
+import {fail, ok} from '../../../source/shared/result.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
-import {getActiveBindings} from '../../../source/tui/root/bindings.ts';
-import {createRootState, getTopScreen, type RootState} from '../../../source/tui/root/state.ts';
+import {createRootState, getActiveBindings, getTopScreen, type RootState} from '../../../source/tui/root/state.ts';
 import {updateRoot} from '../../../source/tui/root/update.ts';
-import type {RuntimeCommand, EffectEvent} from '../../../source/tui/state/effect.ts';
-import type {UiSettings} from '../../../source/tui/state/surroundings.ts';
-import {keyOf} from '../../drive/keys.ts';
+import type {EffectEvent, RuntimeCommand} from '../../../source/tui/state/effect.ts';
+import type {UiSettings} from '../../../source/tui/state/environment.ts';
+import {keyOf} from '../../support/ui/keys.ts';
 import {listingOf, rowOf} from './rows.ts';
 
 const ground: UiSettings = {

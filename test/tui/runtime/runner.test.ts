@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
-import type {HelmBinary} from '../../../source/core/helm/found.ts';
-import type {RollbackOutcome} from '../../../source/core/plan/outcome.ts';
-import type {RollbackPlan} from '../../../source/core/plan/types.ts';
-import {fail, ok, type Result} from '../../../source/core/problem/problem.ts';
-import type {AsyncTask} from '../../../source/ports/step.ts';
+import type {RollbackOutcome} from '../../../source/actions/execute/helm-outcome.ts';
+import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
+import type {HelmBinary} from '../../../source/helm/types.ts';
+import type {AsyncTask} from '../../../source/shared/progress.ts';
+import {fail, ok, type Result} from '../../../source/shared/result.ts';
 import {createEffectRunner, type EffectHandlers} from '../../../source/tui/runtime/runner.ts';
 import type {Effect, EffectEvent} from '../../../source/tui/state/effect.ts';
-import {policyOf} from '../../build/policy.ts';
+import {policyOf} from '../../support/builders/policy.ts';
 
 type Gate = {readonly open: () => void; readonly opened: Promise<void>};
 

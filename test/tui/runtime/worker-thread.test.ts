@@ -1,17 +1,17 @@
 import {pathToFileURL} from 'node:url';
 import {MessageChannel} from 'node:worker_threads';
 import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
-import {openScenario} from '../../../source/composition.ts';
-import {createRedactor} from '../../../source/core/redact/create-redactor.ts';
-import {createGlob} from '../../../source/core/text/glob.ts';
-import type {Session} from '../../../source/ports/session.ts';
+import {createRedactor} from '../../../source/redact/redactor.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {createGlob} from '../../../source/shared/glob.ts';
+import {openScenario} from '../../../source/startup/session.ts';
+import {createEffectHandlers} from '../../../source/tui/runtime/effects.ts';
 import type {EffectHandlers} from '../../../source/tui/runtime/runner.ts';
 import {openChannel, type RemoteFunction} from '../../../source/tui/runtime/thread-channel.ts';
-import {createEffectHandlers} from '../../../source/tui/runtime/uses.ts';
 import {startWorker} from '../../../source/tui/runtime/worker-thread.ts';
-import {sessionOptions} from '../../build/session-options.ts';
-import {stoppedClock} from '../../contracts/stopped-clock.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
+import {sessionOptions} from '../../support/builders/session-options.ts';
+import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 
 const {signal} = new AbortController();
 

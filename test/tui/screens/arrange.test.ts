@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import type {LockClock} from '../../../source/core/ledger/lock-clock.ts';
-import {sortReleaseRows, affectsSortOrder} from '../../../source/tui/screens/releases/state.ts';
+import type {LockClock} from '../../../source/release/history/timeout.ts';
+import {affectsSortOrder, sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
 import {rowOf} from '../root/rows.ts';
 
 const clock: LockClock = {now: Date.parse('2026-11-30T02:00:00Z'), nowIsFloor: false, staleAfter: 900};

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {allocateReleaseColumns, type ReleaseContentWidths} from '../../../source/tui/screens/releases/columns.ts';
+import {allocateReleaseColumns, type ReleaseContentWidths} from '../../../source/tui/screens/releases/view.tsx';
 
 const widest: ReleaseContentWidths = {
 	status: 16, release: 23, revision: 2, age: 5, chart: 17, app: 6, writer: 15,

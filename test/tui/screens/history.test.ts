@@ -1,16 +1,16 @@
 import {describe, expect, it} from 'vitest';
-import {defaultConfig} from '../../../source/core/config/types.ts';
-import {fail, ok} from '../../../source/core/problem/problem.ts';
-import type {AuditEntry} from '../../../source/core/report/acts.ts';
-import {triage} from '../../../source/core/runbook/triage.ts';
+import type {AuditEntry} from '../../../source/audit/entries.ts';
+import {defaultConfig} from '../../../source/config/types.ts';
+import {fail, ok} from '../../../source/shared/result.ts';
+import {gatherFacts} from '../../../source/triage/collect.ts';
+import {triage} from '../../../source/triage/evaluate.ts';
 import {selectHistory, type HistoryModel} from '../../../source/tui/screens/release/history/model.ts';
 import {selectRelease} from '../../../source/tui/screens/release/model.ts';
-import {getSelectedRevision, createReleaseState, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
+import {createReleaseState, getSelectedRevision, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
-import {drawStateDiagram, inferReleaseTransitions} from '../../../source/tui/state/machine.ts';
-import type {ScreenContext} from '../../../source/tui/state/surroundings.ts';
-import {gatherFacts} from '../../../source/use-cases/gather-facts.ts';
-import {began, historyOf, type Told} from '../../core/plan/release.ts';
+import type {ScreenContext} from '../../../source/tui/state/environment.ts';
+import {drawStateDiagram, inferReleaseTransitions} from '../../../source/tui/state/state-machine.ts';
+import {began, historyOf, type Told} from '../../actions/plan/release.ts';
 
 const surroundings: ScreenContext = {
 	backend: 'cluster',

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import type {ReleaseRow} from '../../../source/core/ledger/types.ts';
-import {evaluateReleaseRow, categorizeRelease} from '../../../source/tui/screens/releases/judge-row.ts';
+import type {ReleaseRow} from '../../../source/release/history/types.ts';
+import {categorizeRelease, evaluateReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';
 import {filterReleaseRows, sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
 import {rowOf} from '../root/rows.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {splitAtCaret, applyEditKey, emptyTextInput, createTextInput, pasteIntoInput, type TextInput} from '../../../source/tui/state/line-edit.ts';
+import {applyEditKey, createTextInput, emptyTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../../../source/tui/state/line-edit.ts';
 
 const key = (name: string) => ({name, text: null});
 const letters = (text: string) => Array.from(text, letter => ({name: letter, text: letter}));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {moveCursor, moveScrollTop, clampListPosition} from '../../../source/tui/state/scroll.ts';
+import {clampListPosition, moveCursor, moveScrollTop} from '../../../source/tui/state/scroll.ts';
 
 describe('a list position', () => {
 	it('keeps the cursor on screen and the last page full', () => {

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {getServerAgeSeconds, estimateServerTime} from '../../../source/tui/state/server-clock.ts';
+import {estimateServerTime, getServerAgeSeconds} from '../../../source/tui/state/environment.ts';
 
 const noon = Date.parse('2026-11-30T12:00:00Z');
 

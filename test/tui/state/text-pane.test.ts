@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {emptyPane, handlePaneCommand, searchPane, selectPane, revealNextLine, setPaneLines, setPaneText} from '../../../source/tui/state/text-pane.ts';
+import {emptyPane, handlePaneCommand, revealNextLine, searchPane, selectPane, setPaneLines, setPaneText} from '../../../source/tui/state/text-pane.ts';
 
 const room = {height: 10, columns: 40};
 

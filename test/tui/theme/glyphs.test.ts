@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import type {SafeText} from '../../../source/core/text/shown.ts';
-import {supportsUnicode, getGlyphs, isColorDisabled} from '../../../source/tui/theme/glyphs.ts';
+import type {SafeText} from '../../../source/shared/safe-text.ts';
+import {getGlyphs, isColorDisabled, supportsUnicode} from '../../../source/tui/theme.ts';
 
 const ascii = getGlyphs(false);
 

@@ -1,20 +1,18 @@
-import type {SavedPlan} from '../../../core/plan/saved-plan.ts';
-import {formatAuditResult} from '../../../core/report/acts.ts';
-import type {LocalBackup} from '../../../core/report/own-backup.ts';
-import {formatCount} from '../../../core/text/plural.ts';
-import {formatAge} from '../../../core/text/times.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
-import type {KeyCommand} from '../../keys/table.ts';
+import type {LocalBackup} from '../../../actions/plan/saved-plan.ts';
+import {formatAuditResult} from '../../../audit/entries.ts';
+import type {SavedPlan} from '../../../session/backups.ts';
+import {formatCount} from '../../../shared/format.ts';
+import {formatAge} from '../../../shared/time.ts';
+import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
+import {handleListCommand} from '../../state/list-actions.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import {initialListPosition, moveCursor, clampListPosition, type ListPosition} from '../../state/scroll.ts';
-import {handleListCommand} from '../../state/short-list.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {createNotice, type NoticeModel} from '../../state/text-model.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../../state/scroll.ts';
+import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 /** A null `release` lists the backups of all releases in the cluster. */
 type BackupsState = {

@@ -1,15 +1,11 @@
 import type {ReactElement} from 'react';
-import {safeLiteral} from '../../../core/text/shown.ts';
-import {fitToWidth, getDisplayWidth} from '../../../core/text/width.ts';
-import {renderCursor} from '../../components/cursor.ts';
-import {Lines} from '../../components/lines.tsx';
-import {renderParagraph} from '../../components/paragraph.ts';
-import {blankLine, gap, line, piece, justifyLine, type LineSpec, type TextPiece} from '../../components/piece.ts';
-import {NoticeView} from '../../components/said-view.tsx';
-import type {SafeModel, ViewProperties} from '../../components/shown-model.ts';
-import {useGlyphs} from '../../theme/context.ts';
-import type {Glyphs} from '../../theme/glyphs.ts';
-import type {BackupRowModel, BackupsModel, BackupListModel} from './model.ts';
+import {safeLiteral} from '../../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth} from '../../../shared/text-layout.ts';
+import {Lines, renderCursor, renderParagraph} from '../../components/lines.tsx';
+import {blankLine, gap, justifyLine, line, piece, type LineSpec, type SafeModel, type TextPiece, type ViewProperties} from '../../components/span.ts';
+import {NoticeView} from '../../components/text-pane.tsx';
+import {useGlyphs, type Glyphs} from '../../theme.ts';
+import type {BackupListModel, BackupRowModel, BackupsModel} from './model.ts';
 
 type SafeBackupRow = SafeModel<BackupRowModel>;
 

@@ -1,18 +1,13 @@
-import type {History} from '../../../core/ledger/types.ts';
-import type {StyledLine} from '../../../core/print/told.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
-import type {KeyCommand} from '../../keys/table.ts';
+import type {History} from '../../../release/history/types.ts';
+import type {StyledLine} from '../../../shared/styled-line.ts';
+import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {DiffText, EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import {withTone} from '../../state/model.ts';
-import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import {getTextViewport, type TextPane} from '../../state/pane-rows.ts';
-import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {createNotice, type NoticeModel, type TextModel} from '../../state/text-model.ts';
-import {emptyPane, searchPane, selectPane, setPaneLines} from '../../state/text-pane.ts';
-import {handleTextScreenCommand} from '../../state/text-screen.ts';
-import {diffLineTones} from '../../state/told-tones.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {createNotice, diffLineTones, emptyPane, handleTextScreenCommand, searchPane, selectPane, setPaneLines, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
 
 type DiffState = {
 	readonly kind: 'diff';

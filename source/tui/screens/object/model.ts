@@ -1,18 +1,14 @@
-import type {SideBySideRow} from '../../../core/drift/side-by-side.ts';
-import type {ObjectDrift} from '../../../core/drift/types.ts';
-import {formatCount} from '../../../core/text/plural.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
-import type {ResourceYaml, ReleaseName} from '../../state/effect.ts';
+import type {SideBySideRow} from '../../../drift/side-by-side.ts';
+import type {ObjectDrift} from '../../../drift/types.ts';
+import {formatCount} from '../../../shared/format.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
+import type {ReleaseName, ResourceYaml} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import {getSplitPaneWidth, getTextViewport, type TextPane} from '../../state/pane-rows.ts';
-import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {createNotice, type NoticeModel, type TextModel} from '../../state/text-model.ts';
-import {emptyPane, searchPane, selectPane, revealLine, setPaneLines} from '../../state/text-pane.ts';
-import {handleTextScreenCommand} from '../../state/text-screen.ts';
-import {diffLineTones} from '../../state/told-tones.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {createNotice, diffLineTones, emptyPane, handleTextScreenCommand, revealLine, searchPane, selectPane, setPaneLines, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {getSplitPaneWidth, getTextViewport, type TextPane} from '../../state/text-rows.ts';
 
 /** A line of the YAML diff. `beside` is the live side in the split layout and null in the unified layout. */
 type YamlLine = {

@@ -1,14 +1,18 @@
 import type {ActionRequest, Toggle} from '../../../actions/action.ts';
+import {minDigestLength} from '../../../actions/plan/build.ts';
+import type {PlanBlocker} from '../../../actions/plan/types.ts';
 import {getAction} from '../../../actions/registry.ts';
-import type {PlanBlocker} from '../../../core/plan/types.ts';
-import {bind, type Binding} from '../../keys/binding.ts';
-import type {KeyCommand} from '../../keys/table.ts';
+import {formatSafeCount} from '../../../shared/format.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
+import {bind, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import type {Question} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
-import {withIntents, nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import type {Question} from '../../state/question.ts';
+import type {Glyph, Tone} from '../../state/model.ts';
+import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {moveCursor} from '../../state/scroll.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
+import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 /** The state of a screen that plans, confirms and runs an action, for one release or for a group. */
 export type FlowState<P = unknown, Run = unknown, Acknowledgement = unknown> = {
@@ -104,4 +108,44 @@ export const createFlowUpdate = <S extends FlowState<P>, P>(flow: Flow<S, P>) =>
 	}
 
 	return event.kind === 'verb' ? handleFlowCommand(flow, state, event.verb, context) : flow.onEvent(state, event, context.now);
+};
+
+export type PreflightVerdictModel = {readonly glyph: Glyph; readonly tone: Tone; readonly text: string};
+
+/** Builds the verdict for a plan with no remaining blockers. */
+export const buildGoVerdict = (acknowledged: number, unavailable: PlanBlocker | null): PreflightVerdictModel => unavailable === null
+	? {glyph: 'fine', tone: 'fine', text: acknowledged === 0 ? 'GO' : `GO, with ${formatSafeCount(acknowledged, 'acknowledged blocker')}`}
+	: {glyph: 'attention', tone: 'attention', text: 'GO, but preview only'};
+
+/** The summary shared by single-release plans and group plans. */
+export type PlanSummaryModel = {
+	readonly kind: 'planned';
+	readonly glyph: Glyph;
+	readonly tone: Tone;
+	readonly verdict: string;
+	/** The shortest prefix of the plan digest that the CLI accepts. */
+	readonly digest: string;
+	readonly busy: string | null;
+};
+
+export const selectPlanSummary = ({at, busy}: LoadState<unknown>, digest: string, {glyph, tone, text}: PreflightVerdictModel, now: number): PlanSummaryModel => ({
+	kind: 'planned',
+	glyph,
+	tone,
+	verdict: `Preflight${at === null ? '' : ` ${formatShortDuration((now - at) / 1000, 'sentence')} ago`}: ${text}`,
+	digest: digest.slice(0, minDigestLength),
+	busy: busy ? 'replanning …' : null,
+});
+
+/** Returns the notice to display while planning is in progress or after it has failed. */
+export const selectPlanningNotice = ({problem, progress}: LoadState<unknown>): NoticeModel => problem === null
+	? createNotice(`${progress?.what ?? 'Running preflight checks'} …`, 'quiet', 'Planning does not change the cluster.')
+	: createNotice(problem.message, 'bad', problem.hint);
+
+export const getBlockerHint = ({acknowledge, acknowledged}: PlanBlocker): string => {
+	if (acknowledged) {
+		return 'You acknowledged this blocker.';
+	}
+
+	return acknowledge === null ? 'This blocker cannot be acknowledged. Fix its cause, then press ctrl-r.' : 'Press a to acknowledge this blocker and replan.';
 };

@@ -1,10 +1,10 @@
 import {listActions} from '../../../actions/registry.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ReleaseTab} from '../../state/intent.ts';
-import {getPreviousRevisionNumber} from './choose.ts';
-import {getSelectedTriageLine, getSelectedFinding, findSuggestedAction, optionToActionRequest, getActiveOption, type TriageLine} from './decision/lines.ts';
-import {getSelectedBlock, getResourceBlocks, isBlockExpanded} from './drift/lines.ts';
-import {getSelectedRevision, isDriftTab, isRecordPartTab, isWatchingLock, getLoadedRevisions, type DriftTabName, type ReleaseState} from './state.ts';
+import {getResourceBlocks, getSelectedBlock, isBlockExpanded} from './drift.ts';
+import {getPreviousRevisionNumber} from './navigation.ts';
+import {getLoadedRevisions, getSelectedRevision, isDriftTab, isRecordPartTab, isWatchingLock, type DriftTabName, type ReleaseState} from './state.ts';
+import {findSuggestedAction, getActiveOption, getSelectedFinding, getSelectedTriageLine, optionToActionRequest, type TriageLine} from './triage/model.ts';
 
 const tabBindings: readonly Binding[] = [
 	bind('next-tab'), bind('previous-tab'), bind('tab-decision'), bind('tab-history'), bind('tab-drift'), bind('tab-live'), bind('tab-values'), bind('tab-manifest'), bind('tab-hooks'), bind('tab-record'),

@@ -1,16 +1,15 @@
-import {tabDigits, releaseTabs, type ReleaseTab} from '../../state/intent.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import {releaseTabs, tabDigits, type ReleaseTab} from '../../state/intent.ts';
 import {withTone, type Tone, type TonedText} from '../../state/model.ts';
-import {getTextViewport} from '../../state/pane-rows.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {createNotice, type NoticeModel, type TextModel} from '../../state/text-model.ts';
-import {selectPane} from '../../state/text-pane.ts';
+import {createNotice, selectPane, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {getTextViewport} from '../../state/text-rows.ts';
 import {getReleaseBindings} from './bindings.ts';
-import {selectTriage, type TriageModel} from './decision/model.ts';
-import {selectDrift} from './drift/model.ts';
+import {selectDrift} from './drift.ts';
 import {selectHistory, type HistoryModel} from './history/model.ts';
 import {buildRecordTabLines} from './record.ts';
-import {getSelectedRevision, createReleaseState, isRecordPartTab, getLoadedRevisions, type RecordPartTabName, type ReleaseState} from './state.ts';
+import {createReleaseState, getLoadedRevisions, getSelectedRevision, isRecordPartTab, type RecordPartTabName, type ReleaseState} from './state.ts';
+import {selectTriage, type TriageModel} from './triage/model.ts';
 import {updateRelease} from './update.ts';
 
 export type ReleaseModel = {

@@ -1,6 +1,6 @@
-import type {Revision} from '../../../core/ledger/types.ts';
-import type {DecodeError, HelmDecodeBehavior} from '../../../core/record/types.ts';
-import {formatBytes, formatPercent} from '../../../core/text/numbers.ts';
+import type {Revision} from '../../../release/history/types.ts';
+import type {DecodeError, HelmDecodeBehavior} from '../../../release/record/types.ts';
+import {formatBytes, formatPercent} from '../../../shared/format.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
 
 const padFieldLabel = (name: string): string => name.padEnd(16);

@@ -1,15 +1,14 @@
-import type {ReleaseRow, Revision} from '../../../core/ledger/types.ts';
-import {lockWatchProgressPrefix} from '../../../core/lock/words.ts';
-import type {StyledLine} from '../../../core/print/told.ts';
-import type {AuditEntry} from '../../../core/report/acts.ts';
+import type {AuditEntry} from '../../../audit/entries.ts';
+import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
+import type {StyledLine} from '../../../shared/styled-line.ts';
+import {lockWatchProgressPrefix} from '../../../triage/lock/activity.ts';
 import type {DriftText, LoadedRelease, RecordPartName, RecordPartText, ReleaseName} from '../../state/effect.ts';
-import type {ReleaseTab} from '../../state/intent.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
-import type {TextPane} from '../../state/pane-rows.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
 import {emptyPane} from '../../state/text-pane.ts';
-import type {LockOverride} from '../../state/word.ts';
+import type {TextPane} from '../../state/text-rows.ts';
 
 /** The state of the Values, Manifest or Hooks tab. `of` identifies the revision and part that were loaded. */
 type RecordPartTabState = {readonly text: LoadState<RecordPartText>; readonly of: string | null; readonly pane: TextPane};

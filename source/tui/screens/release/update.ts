@@ -1,19 +1,56 @@
+import {parsePositionals} from '../../../actions/arguments.ts';
+import {findAction} from '../../../actions/registry.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent} from '../../state/effect.ts';
-import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs, type ReleaseTab} from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
-import {withIntents, nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import {getTextViewport, type TextPane} from '../../state/pane-rows.ts';
+import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
 import {handlePaneCommand, searchPane, setPaneText} from '../../state/text-pane.ts';
-import {buildLockOverridePrompt, formatExpiredOverride} from '../../state/word.ts';
-import {handleActionCommand, handleActionAnswer} from './act.ts';
-import {goToRevision, openTab, requestTriage, requestReleaseRefresh, loadActiveTab} from './choose.ts';
-import {handleTriageCommand} from './decision/model.ts';
-import {handleDriftEffect, handleDriftCommand} from './drift/model.ts';
+import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import {handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/model.ts';
-import {getSelectedRevision, getHistoryPageSize, isDriftTab, isRecordPartTab, isWatchingLock, getLoadedRevisions, type RecordPartTabName, type ReleaseState} from './state.ts';
+import {goToRevision, loadActiveTab, openPlan, openTab, requestReleaseRefresh, requestTriage} from './navigation.ts';
+import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, isDriftTab, isRecordPartTab, isWatchingLock, type RecordPartTabName, type ReleaseState} from './state.ts';
+import {findSuggestedAction, handleTriageCommand} from './triage/model.ts';
+
+/** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
+const handleActionAnswer = (state: ReleaseState, question: string, answer: string): ScreenUpdate<ReleaseState> | null => {
+	const action = findAction(question);
+	if (action === null) {
+		return null;
+	}
+
+	const request = parsePositionals(action, answer.match(/\S+/gv) ?? []);
+	if (!request.ok) {
+		return withIntents(state, {kind: 'flash', tone: 'wrong', text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim()});
+	}
+
+	return request.value === null ? nextState(state) : withIntents(state, openPlan(state, request.value));
+};
+
+/** Handles an action's key on any tab of a release. Returns null for other keys. */
+const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdate<ReleaseState> | null => {
+	const opens = findAction(verb)?.key.opens;
+	if (opens === undefined) {
+		return null;
+	}
+
+	const {release, clientDeadOverride: word} = state;
+	if (opens.kind === 'screen') {
+		return withIntents(state, {kind: `open-${opens.screen}`, release, clientDeadOverride: word});
+	}
+
+	const request = opens.kind === 'plan' ? opens.request : findSuggestedAction(state, verb);
+	if (request !== null) {
+		return withIntents(state, openPlan(state, request));
+	}
+
+	return opens.kind === 'prompt'
+		? withIntents(state, {kind: 'ask', question: {id: verb, title: opens.title(release.name), lines: [opens.help], steps: [{prompt: opens.prompt, expected: null}]}})
+		: nextState(state);
+};
 
 type ReleaseUpdate = ScreenUpdate<ReleaseState>;
 

@@ -1,10 +1,9 @@
 import type {ReactElement} from 'react';
-import {NoticeView} from '../../components/said-view.tsx';
-import type {ViewProperties} from '../../components/shown-model.ts';
-import {TextView} from '../../components/text-view.tsx';
-import {TriageView} from './decision/view.tsx';
+import type {ViewProperties} from '../../components/span.ts';
+import {NoticeView, TextView} from '../../components/text-pane.tsx';
 import {HistoryView} from './history/view.tsx';
 import type {ReleaseModel} from './model.ts';
+import {TriageView} from './triage/view.tsx';
 
 export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {

@@ -1,17 +1,15 @@
 import {listGroupActions} from '../../../actions/registry.ts';
-import type {LockClock} from '../../../core/ledger/lock-clock.ts';
-import type {ReleaseRow, Revision} from '../../../core/ledger/types.ts';
-import {formatInteger} from '../../../core/text/numbers.ts';
-import {pluralize} from '../../../core/text/plural.ts';
-import {formatShortDuration} from '../../../core/text/times.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
+import type {LockClock} from '../../../release/history/timeout.ts';
+import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
+import {formatInteger, pluralize} from '../../../shared/format.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
+import {getServerAgeSeconds, toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import {tonesByGlyph, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
-import {getServerAgeSeconds, toLockClock, type ServerClock} from '../../state/server-clock.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {evaluateReleaseRow, categorizeRelease, type ReleaseCategory} from './judge-row.ts';
-import {initialReleases, getReleaseListHeight, getListWarnings, canShowPreview, getReleaseRowKey, type ReleasesState} from './state.ts';
+import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory} from './row-status.ts';
+import {canShowPreview, getListWarnings, getReleaseListHeight, getReleaseRowKey, initialReleases, type ReleasesState} from './state.ts';
 import {getListingClock, updateReleases} from './update.ts';
 
 const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {

@@ -1,12 +1,11 @@
-import {getReleaseSearchText, splitFilterTerms} from '../../../core/ledger/group-releases.ts';
-import type {LockClock} from '../../../core/ledger/lock-clock.ts';
-import type {ReleaseRow} from '../../../core/ledger/types.ts';
-import {getReleaseUrgency, sortByUrgency} from '../../../core/ledger/urgency.ts';
-import {getRecordCacheKey} from '../../../core/object/stored-object.ts';
-import type {LoadedRelease, ReleaseName, LoadedReleaseList} from '../../state/effect.ts';
+import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
+import {getReleaseSearchText, getReleaseUrgency, sortByUrgency, splitFilterTerms} from '../../../release/history/summaries.ts';
+import type {LockClock} from '../../../release/history/timeout.ts';
+import type {ReleaseRow} from '../../../release/history/types.ts';
+import type {LoadedRelease, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
+import type {TerminalSize} from '../../state/environment.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
-import type {TerminalSize} from '../../state/size.ts';
 
 /** The first sort order is the default. */
 export const releaseSortOrders = ['worst first', 'newest first', 'by name'] as const;

@@ -1,16 +1,15 @@
 import {parseGroupRequest} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
-import type {LockClock} from '../../../core/ledger/lock-clock.ts';
-import type {ReleaseRow} from '../../../core/ledger/types.ts';
+import type {LockClock} from '../../../release/history/timeout.ts';
+import type {ReleaseRow} from '../../../release/history/types.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectRequest} from '../../state/effect.ts';
+import {toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
-import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import {moveCursor, clampListPosition} from '../../state/scroll.ts';
-import {toLockClock, type ServerClock} from '../../state/server-clock.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {filterReleaseRows, sortReleaseRows, getReleaseListHeight, affectsSortOrder, canShowPreview, getReleaseRowKey, getLatestRecordKey, releaseSortOrders, type ReleasesState} from './state.ts';
+import {nextState, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {clampListPosition, moveCursor} from '../../state/scroll.ts';
+import {affectsSortOrder, canShowPreview, filterReleaseRows, getLatestRecordKey, getReleaseListHeight, getReleaseRowKey, releaseSortOrders, sortReleaseRows, type ReleasesState} from './state.ts';
 
 export const getListingClock = ({releases}: ReleasesState, now: number): ServerClock => {
 	const {serverTime = null, serverTimeIsFloor = true} = releases.value?.listing ?? {};

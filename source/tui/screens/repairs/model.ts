@@ -1,20 +1,17 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {parseSuggestedCommand} from '../../../actions/arguments.ts';
-import {quoteCommand} from '../../../core/command/command.ts';
-import type {RepairSuggestion} from '../../../core/plan/repair/types.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/binding.ts';
-import type {KeyCommand} from '../../keys/table.ts';
+import {quoteCommand} from '../../../helm/command.ts';
+import type {RepairSuggestion} from '../../../triage/repairs/offer.ts';
+import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
-import type {Intent} from '../../state/intent.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import type {Intent, LockOverride} from '../../state/intent.ts';
+import {handleListCommand} from '../../state/list-actions.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {nextState, type ScreenUpdate, type ScreenEvent} from '../../state/outcome.ts';
-import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {moveCursor} from '../../state/scroll.ts';
-import {handleListCommand} from '../../state/short-list.ts';
-import type {ScreenContext} from '../../state/surroundings.ts';
-import {createNotice, type NoticeModel} from '../../state/text-model.ts';
-import type {LockOverride} from '../../state/word.ts';
+import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 type RepairsState = {
 	readonly kind: 'repairs';

@@ -1,15 +1,10 @@
 import type {ReactElement} from 'react';
-import {safeLiteral} from '../../../core/text/shown.ts';
-import {renderCursor} from '../../components/cursor.ts';
-import {Lines} from '../../components/lines.tsx';
-import {renderParagraph} from '../../components/paragraph.ts';
-import {blankLine, gap, piece, clampToReadableWidth, justifyLine, type LineSpec} from '../../components/piece.ts';
-import {renderPinnedLayout} from '../../components/pinned.ts';
-import {NoticeView} from '../../components/said-view.tsx';
-import type {SafeModel, ViewProperties} from '../../components/shown-model.ts';
-import {useGlyphs} from '../../theme/context.ts';
-import type {Glyphs} from '../../theme/glyphs.ts';
-import type {RepairRowModel, RepairListModel, RepairsModel} from './model.ts';
+import {safeLiteral} from '../../../shared/safe-text.ts';
+import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
+import {blankLine, clampToReadableWidth, gap, justifyLine, piece, type LineSpec, type SafeModel, type ViewProperties} from '../../components/span.ts';
+import {NoticeView} from '../../components/text-pane.tsx';
+import {useGlyphs, type Glyphs} from '../../theme.ts';
+import type {RepairListModel, RepairRowModel, RepairsModel} from './model.ts';
 
 /** Only the selected repair shows its details and command. */
 const renderRepair = ({title, risk, tone, detail, command, current}: SafeModel<RepairRowModel>, columns: number, glyphs: Glyphs): LineSpec[] => [

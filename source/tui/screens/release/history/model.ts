@@ -1,16 +1,15 @@
-import {parseDescription} from '../../../../core/ledger/description.ts';
-import type {Revision} from '../../../../core/ledger/types.ts';
-import {formatAuditResult, type AuditEntry} from '../../../../core/report/acts.ts';
-import {formatAge, formatDuration} from '../../../../core/text/times.ts';
+import {formatAuditResult, type AuditEntry} from '../../../../audit/entries.ts';
+import {parseDescription} from '../../../../release/history/status.ts';
+import type {Revision} from '../../../../release/history/types.ts';
+import {formatAge, formatDuration} from '../../../../shared/time.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
-import {drawStateDiagram, inferReleaseTransitions, formatTransitions, type TransitionLine} from '../../../state/machine.ts';
+import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
 import {withTone, type Tone, type TonedText} from '../../../state/model.ts';
-import {withIntents, nextState, type ScreenUpdate} from '../../../state/outcome.ts';
+import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
-import {estimateServerTime} from '../../../state/server-clock.ts';
-import type {ScreenContext} from '../../../state/surroundings.ts';
-import {goToRevision, openDiff, openPlan, openTab, getPreviousRevisionNumber} from '../choose.ts';
-import {getSelectedRevision, getHistoryPageSize, minColumnsForDiagram, getLoadedRevisions, type ReleaseState} from '../state.ts';
+import {drawStateDiagram, formatTransitions, inferReleaseTransitions, type TransitionLine} from '../../../state/state-machine.ts';
+import {getPreviousRevisionNumber, goToRevision, openDiff, openPlan, openTab} from '../navigation.ts';
+import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, minColumnsForDiagram, type ReleaseState} from '../state.ts';
 
 /** An action from the local journal, displayed between the revisions. */
 export type AuditRowModel = {

@@ -1,15 +1,11 @@
 import {Box} from 'ink';
 import type {ReactElement} from 'react';
-import {safeText, safeLiteral, type SafeText} from '../../../../core/text/shown.ts';
-import {fitToWidth, getDisplayWidth} from '../../../../core/text/width.ts';
-import {Lines} from '../../../components/lines.tsx';
-import {renderStateDiagram} from '../../../components/machine.ts';
-import {renderParagraph} from '../../../components/paragraph.ts';
-import {blankLine, gap, line, piece, type LineSpec, type TextPiece} from '../../../components/piece.ts';
-import {renderPinnedLayout} from '../../../components/pinned.ts';
-import type {SafeModel} from '../../../components/shown-model.ts';
-import {useGlyphs} from '../../../theme/context.ts';
-import type {Glyphs} from '../../../theme/glyphs.ts';
+import {safeLiteral, safeText, type SafeText} from '../../../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth} from '../../../../shared/text-layout.ts';
+import {Lines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
+import {blankLine, gap, line, piece, type LineSpec, type SafeModel, type TextPiece} from '../../../components/span.ts';
+import {renderStateDiagram} from '../../../components/state-machine.ts';
+import {useGlyphs, type Glyphs} from '../../../theme.ts';
 import type {AuditRowModel, HistoryModel, RevisionModel} from './model.ts';
 
 type SafeHistoryModel = SafeModel<HistoryModel>;

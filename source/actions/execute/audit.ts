@@ -1,0 +1,128 @@
+import type {JournalEntry} from '../../audit/journal-format.ts';
+import type {BackupFile} from '../../audit/types.ts';
+import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
+import type {History} from '../../release/history/types.ts';
+import {backupPlanFileName, getResourceBackupPath} from '../../session/backups.ts';
+import {getCachedUsername, loadUsername} from '../../session/identity.ts';
+import {readReleaseJournal} from '../../session/journal.ts';
+import type {Session} from '../../session/types.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import {forwardProgress, type ProgressStep} from '../../shared/progress.ts';
+import {ok, type AppError, type Result} from '../../shared/result.ts';
+import {formatUtcTime} from '../../shared/time.ts';
+import {triageRelease} from '../../triage/collect.ts';
+import {diagnosisFileName, serializeBackupPlan, serializeSavedDiagnosis, toSavedDiagnosis, type SavedDiagnosis} from '../plan/saved-plan.ts';
+import {diffPinnedRecords} from '../plan/staleness.ts';
+import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
+import {failStalePlan} from './verify.ts';
+
+/** The fields of a journal entry that do not come from the plan or session. */
+type JournalEntryInput = {
+	readonly action?: string;
+	readonly step: string | null;
+	readonly result: string;
+	readonly reason: string | null;
+	/** What the user was told about the outcome. Redacted when it is written. */
+	readonly details?: readonly string[];
+};
+
+/** Formats an error for a journal entry's `details`. */
+export const formatErrorDetails = ({message, hint}: AppError): readonly string[] => hint === null ? [message] : [message, hint];
+
+/** Appends a journal entry for a plan. The caller must redact `reason` if it could contain a secret. */
+export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason, details}: JournalEntryInput): Promise<Result<null>> => {
+	const {files, clock} = session;
+	const entry: JournalEntry = {
+		time: new Date(clock.now()).toISOString(),
+		context: cluster.context,
+		server: cluster.server,
+		person: getCachedUsername(session),
+		release: `${release.namespace ?? cluster.namespace}/${release.name}`,
+		action,
+		digest,
+		step,
+		result,
+		reason,
+		...details && {details: details.flatMap(detail => session.redactor.text(detail).split('\n'))},
+	};
+	return files.journal(entry);
+};
+
+/** Records the action in the journal before it runs. If the journal cannot be written, the action must not start. */
+export const recordActionStart = async (session: Session, plan: Plan): Promise<Result<null>> => {
+	await loadUsername(session);
+	// Record the outcome of any unattended Helm run first, so that it is not attributed to this action.
+	await readReleaseJournal(session, plan.release);
+	const {clientDead, redactor} = session;
+	const locked = plan.steps.some(({id}) => id === 'watch');
+	const acknowledged = getAcknowledgedCodes(plan);
+	const lines: JournalEntryInput[] = [
+		...clientDead !== null && locked ? [{action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)}] : [],
+		{step: null, result: 'started', reason: [`from ${plan.from ?? 'unknown'}${plan.to === null ? '' : ` to ${plan.to}`}`, ...acknowledged.length === 0 ? [] : [`acknowledged ${acknowledged.join(', ')}`]].join('; ')},
+	];
+	for (const line of lines) {
+		const written = await writeJournal(session, plan, line);
+		if (!written.ok) {
+			return written;
+		}
+	}
+
+	return ok(null);
+};
+
+const formatBackupTimestamp = (milliseconds: number): string => new Date(milliseconds).toISOString().replaceAll(/[\-:]/gv, '').replace('.', '-').replace('Z', '');
+
+/**
+ * Returns `TIME-NAMESPACE-NAME`. The time includes milliseconds, so that backups made in the same second do not
+ * collide.
+ */
+const createBackupId = (milliseconds: number, {cluster, release}: Plan): string => `${formatBackupTimestamp(milliseconds)}-${release.namespace ?? cluster.namespace}-${release.name}`;
+
+/** `id` is the argument for `undo`, and `folder` is the location to display. */
+type BackupLocation = {readonly id: string; readonly folder: string};
+
+/** `targets` are the live resources about to change. `seen` is the prior diagnosis, or null if it is unavailable. */
+type BackupContents = {readonly history: History; readonly targets?: ReadonlyMap<string, JsonValue>; readonly seen: SavedDiagnosis | null; readonly beside?: readonly BackupFile[]};
+
+/**
+ * Backs up every release record byte for byte, along with the live resources about to change, the plan and the
+ * diagnosis. Records are read again and must be unchanged since planning.
+ * Errors: `moved`, `state-unwritable`, and read errors.
+ */
+export async function * backUpRelease(session: Session, plan: Plan, {history, targets = new Map(), seen: diagnosis, beside: extraFiles = []}: BackupContents, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<BackupLocation>, void> {
+	const {revisions} = history;
+	const records: StoredRecord[] = [];
+	for (const {record: {object}} of revisions) {
+		yield {kind: 'progress', what: 'backing up release records', done: records.length, total: revisions.length};
+		const read = await session.store.read(object, signal);
+		if (!read.ok) {
+			return read.problem.code === 'not-found' ? failStalePlan([`${object.name} was deleted.`]) : read;
+		}
+
+		records.push(read.value);
+	}
+
+	const changes = diffPinnedRecords(plan.records, records.map(({object: {name, uid, resourceVersion}}) => ({name, uid, resourceVersion})));
+	if (changes.length > 0) {
+		return failStalePlan(changes);
+	}
+
+	const id = createBackupId(session.clock.now(), plan);
+	const saved = await session.files.backup(id, [
+		...records.map(({object, raw}) => ({name: `${object.name}.json`, content: raw})),
+		...[...targets].filter(([, live]) => live !== null).map(([address, live]) => ({name: getResourceBackupPath(address), content: `${JSON.stringify(live, null, '\t')}\n`})),
+		{name: backupPlanFileName, content: serializeBackupPlan(plan)},
+		...extraFiles,
+		...diagnosis === null ? [] : [{name: diagnosisFileName, content: serializeSavedDiagnosis(diagnosis)}],
+	]);
+	return saved.ok ? ok({id, folder: saved.value}) : saved;
+}
+
+/**
+ * Captures the diagnosis for the backup, since it cannot be reproduced after the action. Returns null if triage fails,
+ * which must not block the action.
+ */
+export async function * capturePriorDiagnosis(session: Session, {release: {namespace, name}}: Plan, signal: AbortSignal): AsyncGenerator<ProgressStep, SavedDiagnosis | null, void> {
+	const result = yield * forwardProgress(triageRelease(session, {namespace, name, live: true}, signal));
+	return result.ok ? toSavedDiagnosis(result.value.triage, formatUtcTime(session.clock.now())) : null;
+}

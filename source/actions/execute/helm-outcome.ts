@@ -1,0 +1,93 @@
+import {extractHelmError} from '../../audit/entries.ts';
+import type {History} from '../../release/history/types.ts';
+import type {Plan, RollbackPlan} from '../plan/types.ts';
+import type {ConcurrentWrite, ObservedRecord} from './concurrent-writes.ts';
+
+/** The phases of a plan that runs Helm, in order. `watch` runs only if the release was locked. */
+export type HelmPhase = 'verify' | 'backup' | 'run' | 'check' | 'watch' | 'done';
+
+/** A resource that should have been deleted but still exists after Helm exits. */
+export type RemainingResource = {
+	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
+	readonly address: string;
+	/** The deletionTimestamp (RFC 3339), or null if deletion was never requested. */
+	readonly deletedAt: string | null;
+	readonly finalizers: readonly string[];
+};
+
+/**
+ * The state of a plan that runs Helm, used for both live progress and the final report. Its text is not redacted until
+ * it is displayed.
+ */
+export type HelmOutcome<P extends Plan = Plan> = {
+	readonly plan: P;
+	readonly phase: HelmPhase;
+	/** The backup directory. Null until the backup is written. */
+	readonly backup: string | null;
+	/** The ID to pass to `undo`. Null until the backup is written. */
+	readonly backupId: string | null;
+	/** The last lines of Helm's output and the total line count. */
+	readonly output: {readonly lines: readonly string[]; readonly total: number};
+	/** The file with Helm's full output. Null in the demo and until Helm exits. */
+	readonly outputFile: string | null;
+	/** Null while Helm is running, or if a signal terminated it. */
+	readonly exitCode: number | null;
+	/** The signal that terminated Helm. */
+	readonly signal: string | null;
+	readonly before: History;
+	/** Null until Helm exits. */
+	readonly after: History | null;
+	/** The revision that the action created, or null if it has not created one. */
+	readonly revision: number | null;
+	/** Concurrent writes by other clients since the preview, in the order observed. */
+	readonly strangers: readonly ConcurrentWrite[];
+	/** Progress, in seconds, of watching a previously locked release for late writes. Null if no watch is needed. */
+	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
+	/**
+	 * Resources that should have been deleted but still exist. Null if not checked, or if the action does not verify
+	 * deletions.
+	 */
+	readonly left: readonly RemainingResource[] | null;
+	/** The resulting state, one sentence per item. */
+	readonly facts: readonly string[];
+};
+
+export type RollbackOutcome = HelmOutcome<RollbackPlan>;
+
+export type RollbackPhase = HelmPhase;
+
+/** Describes the exit status and error of a failed Helm process. Callers append the result to a sentence. */
+export const describeHelmExit = ({exitCode, signal, output}: Pick<HelmOutcome, 'exitCode' | 'signal' | 'output'>): string => {
+	const error = extractHelmError(output.lines.join('\n'));
+	const exitStatus = signal === null ? `exited with code ${exitCode ?? 'unknown'}` : `was terminated by ${signal}`;
+	return `Helm ${exitStatus}${error === null ? ' and printed nothing.' : `:\n${error}`}`;
+};
+
+/** Separates the revision that the action wrote from concurrent writes by other clients. */
+type WriteAttribution = {readonly revision: number | null; readonly strangers: readonly ConcurrentWrite[]};
+
+/**
+ * The action-specific part of running Helm: evaluating and describing the result. Backup, stale-plan checks,
+ * journaling, interruption and watching are shared by all actions.
+ */
+export type HelmResultEvaluator<P extends Plan> = {
+	/** Detects concurrent writes from record metadata after Helm's first write. */
+	readonly atFirstWrite: (plan: P, now: readonly ObservedRecord[]) => readonly ConcurrentWrite[];
+	/** Attributes the decoded records to this action or to other clients after Helm exits. */
+	readonly afterwards: (plan: P, before: History, after: History) => WriteAttribution;
+	/** Whether the release records and resources confirm success. */
+	readonly hasSucceeded: (outcome: HelmOutcome<P>) => boolean;
+	/**
+	 * Returns writes showing that another client was active during a successful action. If there are any, the final
+	 * watch is unnecessary.
+	 */
+	readonly alive: (outcome: HelmOutcome<P>) => readonly ConcurrentWrite[];
+	/** Describes the state after success, one sentence per item. */
+	readonly describeSuccess: (outcome: HelmOutcome<P>) => readonly string[];
+	/** Describes the failure and the resulting state on separate lines. */
+	readonly describeFailure: (outcome: HelmOutcome<P>) => string;
+	/** Suggests the next step after a failure. */
+	readonly failureHint: (outcome: HelmOutcome<P>) => string;
+	/** Returns an opening clause stating that the action completed. */
+	readonly wasDone: (plan: P) => string;
+};

@@ -1,0 +1,312 @@
+import {quoteCommand} from '../../helm/command.ts';
+import type {HelmExit, HelmRunner} from '../../helm/types.ts';
+import {loadHistory, loadHistoryOrEmpty} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {pinRecords} from '../plan/build.ts';
+import {diffPinnedRecords} from '../plan/staleness.ts';
+import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import {backUpRelease, capturePriorDiagnosis, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
+import type {HelmOutcome, HelmResultEvaluator} from './helm-outcome.ts';
+import {failStalePlan, readCurrentRecordStates, revalidatePlan, verifyPlanIsCurrent} from './verify.ts';
+import {createLateWriteError, summarizeWatch, watchForLateWrites} from './watch.ts';
+
+/** One phase of a Helm run. Yields progress and partial outcomes, and returns `T`. */
+export type HelmRunSteps<P extends Plan, T> = AsyncGenerator<TaskUpdate<HelmOutcome<P>>, T, void>;
+
+type HelmInvocation = {readonly helm: HelmRunner; readonly arguments_: readonly string[]};
+
+/** A confirmed plan that runs Helm, with functions to rebuild it and to evaluate the result. */
+type HelmExecution<P extends Plan> = {
+	readonly plan: P;
+	readonly replan: (signal: AbortSignal) => AsyncTask<Plan>;
+	readonly evaluator: HelmResultEvaluator<P>;
+	/**
+	 * Interval for polling for Helm's first write, in milliseconds. It must be short for an uninstall, which can delete
+	 * the records within a second.
+	 */
+	readonly pollIntervalMs: number;
+	/**
+	 * An optional check of live resources after Helm exits. The signal cancels waiting but not reading, so that
+	 * remaining resources are always reported.
+	 */
+	readonly inspectResult: ((session: Session, checked: HelmOutcome<P>, signal: AbortSignal) => HelmRunSteps<P, HelmOutcome<P>>) | null;
+};
+
+/** Reloads the history after Helm exits, even on failure, and separates Helm's revision from concurrent writes. */
+async function * readStateAfterHelm<P extends Plan>(session: Session, {evaluator, inspectResult: postCheck}: HelmExecution<P>, runOutcome: HelmOutcome<P>, waitSignal: AbortSignal): HelmRunSteps<P, HelmOutcome<P>> {
+	const outcome: HelmOutcome<P> = {...runOutcome, phase: 'check'};
+	yield {kind: 'partial', value: outcome};
+	const {plan, before} = outcome;
+	// Ignore the caller's signal: if the interruption left the release pending, the user needs to see that.
+	const {signal} = new AbortController();
+	const loaded = yield * loadHistoryOrEmpty(session, before.release, signal);
+	if (!loaded.ok) {
+		return outcome;
+	}
+
+	const after = loaded.value;
+	const {revision, strangers: concurrentWrites} = evaluator.afterwards(plan, before, after);
+	const concurrentRevisions = new Set(concurrentWrites.map(write => write.revision));
+	const checked: HelmOutcome<P> = {
+		...outcome,
+		after,
+		revision,
+		strangers: [...outcome.strangers.filter(write => !concurrentRevisions.has(write.revision)), ...concurrentWrites],
+	};
+	return postCheck === null ? checked : yield * postCheck(session, checked, waitSignal);
+}
+
+/**
+ * Verifies that the plan is current, records it in the journal and backs up the release records.
+ * Errors: `moved`, `state-unwritable` and read errors.
+ */
+async function * prepareHelmRun<P extends Plan>(session: Session, execution: HelmExecution<P>, signal: AbortSignal): HelmRunSteps<P, Result<HelmOutcome<P>>> {
+	const {plan} = execution;
+	const priorDiagnosis = yield * capturePriorDiagnosis(session, plan, signal);
+	const verified = yield * revalidatePlan(execution, signal);
+	if (!verified.ok) {
+		return verified;
+	}
+
+	const loaded = yield * forwardProgress(loadHistory(session, {namespace: plan.release.namespace, name: plan.release.name}, signal));
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	const {history} = loaded.value;
+	const changes = diffPinnedRecords(plan.records, pinRecords(history));
+	if (changes.length > 0) {
+		return failStalePlan(changes);
+	}
+
+	const journaledPlan = await recordActionStart(session, plan);
+	if (!journaledPlan.ok) {
+		return journaledPlan;
+	}
+
+	const outcome: HelmOutcome<P> = {
+		plan,
+		phase: 'backup',
+		backup: null,
+		backupId: null,
+		output: {lines: [], total: 0},
+		outputFile: null,
+		exitCode: null,
+		signal: null,
+		before: history,
+		after: null,
+		revision: null,
+		strangers: [],
+		watch: null,
+		left: null,
+		facts: [],
+	};
+	yield {kind: 'partial', value: outcome};
+	const saved = yield * backUpRelease(session, plan, {history, seen: priorDiagnosis}, signal);
+	if (!saved.ok) {
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: saved.problem.code, details: formatErrorDetails(saved.problem)});
+		return saved;
+	}
+
+	const written = await writeJournal(session, plan, {step: 'backup', result: 'done', reason: saved.value.folder});
+	return written.ok ? ok({...outcome, backup: saved.value.folder, backupId: saved.value.id}) : written;
+}
+
+/** A line of Helm output or a timer tick. */
+type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind: 'tick'};
+
+type HelmStreamOptions = {
+	readonly helm: HelmRunner;
+	readonly arguments_: readonly string[];
+	/** Resolves when the next tick is due. Called repeatedly until `shouldStopTicking` returns true. */
+	readonly wait: () => Promise<void>;
+	readonly isOver: () => boolean;
+};
+
+/**
+ * Runs Helm and interleaves its output with timer ticks, so that the caller can poll the release records while Helm is
+ * silent.
+ */
+async function * streamHelmEvents({helm, arguments_, wait, isOver: shouldStopTicking}: HelmStreamOptions, signal: AbortSignal): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
+	const run = helm.run(arguments_, signal);
+	let next = run.next();
+	let tick: Promise<'tick'> | null = null;
+	let ended = false;
+	try {
+		for (;;) {
+			if (tick === null && !shouldStopTicking()) {
+				tick = (async () => {
+					await wait();
+					return 'tick' as const;
+				})();
+			}
+
+			const first = await (tick === null ? next : Promise.race([next, tick]));
+			if (first === 'tick') {
+				tick = null;
+				yield {kind: 'tick'};
+				continue;
+			}
+
+			if (first.done) {
+				ended = true;
+				return first.value;
+			}
+
+			next = run.next();
+			yield {kind: 'line', line: first.value};
+		}
+	} finally {
+		if (!ended) {
+			// Helm keeps running if the consumer stops early. Its generator closes on the next line of output.
+			void run.return(undefined as never);
+		}
+	}
+}
+
+const maxHelmOutputLines = 200;
+
+type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal};
+
+/**
+ * Runs Helm and polls the release records until its first write appears. Any other change up to that point is a
+ * concurrent write. Aborting interrupts Helm.
+ * @yields The partial outcome after each line of output.
+ */
+async function * runAndMonitorHelm<P extends Plan>(session: Session, {evaluator, pollIntervalMs}: HelmExecution<P>, start: HelmOutcome<P>, {helm, arguments_, signal}: AbortableHelmInvocation): HelmRunSteps<P, Result<HelmOutcome<P>>> {
+	let outcome: HelmOutcome<P> = {...start, phase: 'run'};
+	yield {kind: 'partial', value: outcome};
+	const helmEnded = new AbortController();
+	let firstWriteSeen = false;
+	const events = streamHelmEvents({
+		helm,
+		arguments_,
+		wait: async () => session.clock.sleep(pollIntervalMs, helmEnded.signal),
+		isOver: () => firstWriteSeen,
+	}, signal);
+	try {
+		for (;;) {
+			const event = await events.next();
+			if (event.done) {
+				const exit = event.value;
+				return exit.ok ? ok({...outcome, exitCode: exit.value.exitCode, signal: exit.value.signal, outputFile: exit.value.outputFile}) : exit;
+			}
+
+			if (event.value.kind === 'line') {
+				const {lines, total} = outcome.output;
+				outcome = {...outcome, output: {lines: [...lines, event.value.line].slice(-maxHelmOutputLines), total: total + 1}};
+				yield {kind: 'partial', value: outcome};
+				continue;
+			}
+
+			const currentRecords = await readCurrentRecordStates(session, outcome.plan, helmEnded.signal);
+			if (!currentRecords.ok || diffPinnedRecords(outcome.plan.records, currentRecords.value).length === 0) {
+				continue;
+			}
+
+			firstWriteSeen = true;
+			outcome = {...outcome, strangers: evaluator.atFirstWrite(outcome.plan, currentRecords.value)};
+			yield {kind: 'partial', value: outcome};
+		}
+	} finally {
+		helmEnded.abort();
+	}
+}
+
+/** The result is safe to journal because Helm's arguments never contain tokens. */
+const formatPlannedHelmCommand = ({steps}: Plan): string | null => {
+	const command = steps.find(({id}) => id === 'run')?.command ?? null;
+	return command === null ? null : quoteCommand(command);
+};
+
+const requireHelmInvocation = ({helm, backend, readOnly}: Session, {verdict, reasons, unavailable, steps}: Plan): Result<HelmInvocation> => {
+	if (readOnly || backend === 'folder' || unavailable !== null) {
+		return fail('read-only', unavailable?.message ?? 'Cannot apply the plan in read-only mode.', 'Run again without --read-only and --from to apply the plan.');
+	}
+
+	if (verdict === 'stop') {
+		const blockers = getUnacknowledgedBlockers({reasons});
+		return fail('plan-stopped', `The plan is blocked: ${blockers.map(({code}) => code).join(', ')}.`, blockers.every(({acknowledge}) => acknowledge !== null) ? `To accept the risks and continue, add: ${blockers.map(({acknowledge}) => `--acknowledge ${acknowledge!}`).join(' ')}` : null);
+	}
+
+	const command = steps.find(({id}) => id === 'run')?.command ?? null;
+	return helm === null || command === null
+		? fail('helm-missing', 'Cannot apply the plan: no Helm binary was found.')
+		: ok({helm, arguments_: command.slice(1)});
+};
+
+const createHelmRunError = <P extends Plan>(outcome: HelmOutcome<P>, {describeFailure, failureHint: getFailureHint}: HelmResultEvaluator<P>, interrupted: boolean): AppError => ({
+	code: interrupted ? 'interrupted' : 'action-failed',
+	message: interrupted ? `You interrupted Helm. ${describeFailure(outcome)}` : describeFailure(outcome),
+	hint: getFailureHint(outcome),
+});
+
+/**
+ * Applies a plan by running Helm. Verifies that the plan is current, backs up the release records, verifies again, runs
+ * Helm and checks the result. After clearing a lock, watches the records for a minute.
+ * Aborting cancels the plan before Helm starts, interrupts a running Helm (leaving the release partially changed), or
+ * skips the watch.
+ * Errors: `moved` (nothing was run), `read-only`, `plan-stopped`, `helm-missing`, `state-unwritable`, `interrupted`,
+ * `action-failed` and read errors.
+ * @yields Progress and partial outcomes. The last one before an error has the history before and after the run.
+ */
+export async function * executeHelm<P extends Plan>(session: Session, execution: HelmExecution<P>, signal: AbortSignal): AsyncTask<HelmOutcome<P>> {
+	const {plan, evaluator} = execution;
+	const invocation = requireHelmInvocation(session, plan);
+	if (!invocation.ok) {
+		return invocation;
+	}
+
+	const prepared = yield * prepareHelmRun(session, execution, signal);
+	if (!prepared.ok) {
+		return prepared;
+	}
+
+	const verified = signal.aborted ? fail('interrupted', 'Interrupted before Helm was started. Nothing was run.') : await verifyPlanIsCurrent(session, plan, signal);
+	const started = verified.ok ? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatPlannedHelmCommand(plan)}) : verified;
+	if (!started.ok) {
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: started.problem.code, details: formatErrorDetails(started.problem)});
+		return started;
+	}
+
+	const runResult = yield * runAndMonitorHelm(session, execution, prepared.value, {...invocation.value, signal});
+	if (!runResult.ok) {
+		await writeJournal(session, plan, {step: null, result: 'not run', reason: runResult.problem.code, details: formatErrorDetails(runResult.problem)});
+		return runResult;
+	}
+
+	const {exitCode, outputFile} = runResult.value;
+	await writeJournal(session, plan, {step: 'run', result: exitCode === null ? `ended by ${runResult.value.signal ?? 'a signal'}` : `exit ${exitCode}`, reason: outputFile});
+	const interrupted = signal.aborted;
+	const checked = yield * readStateAfterHelm(session, execution, runResult.value, signal);
+	const hasSucceeded = exitCode === 0 && evaluator.hasSucceeded(checked);
+	await writeJournal(session, plan, {step: 'check', result: hasSucceeded ? 'done' : 'failed', reason: checked.after === null ? 'the release records could not be read' : `latest revision: ${checked.after.believed.last ?? 'none'}`});
+	if (!hasSucceeded) {
+		const facts = evaluator.describeFailure(checked).split('\n');
+		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
+		const error = createHelmRunError(checked, evaluator, interrupted);
+		await writeJournal(session, plan, {step: null, result: interrupted ? 'interrupted' : 'failed', reason: session.redactor.text(facts[0]!), details: formatErrorDetails(error)});
+		return {ok: false, problem: error};
+	}
+
+	yield {kind: 'partial', value: checked};
+	const activeClientWrites = evaluator.alive(checked);
+	const {outcome: watched, late: lateWrites} = activeClientWrites.length > 0 ? {outcome: checked, late: activeClientWrites} : yield * watchForLateWrites(session, checked, signal);
+	const facts = evaluator.describeSuccess(watched);
+	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(plan), lateWrites);
+	const journaled = await writeJournal(session, plan, {
+		step: null,
+		result: error === null ? 'succeeded' : 'late write',
+		reason: summarizeWatch(watched, session),
+		details: error === null ? facts : [...formatErrorDetails(error), ...facts],
+	});
+	const outcome: HelmOutcome<P> = {...watched, phase: 'done', facts: journaled.ok ? facts : [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`]};
+	if (error !== null) {
+		yield {kind: 'partial', value: outcome};
+		return {ok: false, problem: error};
+	}
+
+	return ok(outcome);
+}

@@ -1,0 +1,95 @@
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import {belongsToRelease} from '../../release/history/identity.ts';
+import {parseRecordName} from '../../release/record/storage-object.ts';
+import type {Session} from '../../session/types.ts';
+import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../plan/staleness.ts';
+import {getUnacknowledgedBlockers, isRollbackPlan, type Plan, type PlanBlocker} from '../plan/types.ts';
+import type {ObservedRecord} from './concurrent-writes.ts';
+
+const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null => {
+	const label = Number(labels['version']);
+	return Number.isSafeInteger(label) && label > 0 ? label : parseRecordName(name)?.revision ?? null;
+};
+
+/** Reads the current metadata of the release's records in one request. */
+export const readCurrentRecordStates = async ({store}: Session, {release, cluster}: Plan, signal: AbortSignal): Promise<Result<readonly ObservedRecord[]>> => {
+	const listed = await drainSteps(forwardProgress(store.list({namespace: release.namespace ?? cluster.namespace, name: release.name}, signal)));
+	return listed.ok
+		? ok(listed.value.objects.filter(object => object.driver === release.driver && belongsToRelease(object, release.name)).map(object => ({
+			name: object.name,
+			uid: object.uid,
+			resourceVersion: object.resourceVersion,
+			revision: parseStoredRevisionNumber(object),
+			status: object.labels['status'] ?? null,
+		})))
+		: listed;
+};
+
+export const failStalePlan = (changes: readonly string[]): {readonly ok: false; readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string}} => ({
+	ok: false,
+	problem: {
+		code: 'moved',
+		message: `The plan is out of date: ${changes.join(' ')}`,
+		hint: 'Nothing was run. Plan the action again and review the new plan.',
+	},
+});
+
+/**
+ * Verifies that the cluster identity and release records are unchanged since planning. Errors: `moved` and read errors.
+ */
+export const verifyPlanIsCurrent = async (session: Session, plan: Plan, signal: AbortSignal): Promise<Result<null>> => {
+	if (session.cluster === null) {
+		return fail('read-only', 'This action requires a cluster connection.');
+	}
+
+	const identity = await session.cluster.identity(signal);
+	if (!identity.ok) {
+		return identity;
+	}
+
+	const clusterChanges = diffClusterIdentity(plan.cluster, identity.value);
+	if (clusterChanges.length > 0) {
+		return failStalePlan(clusterChanges);
+	}
+
+	const currentRecords = await readCurrentRecordStates(session, plan, signal);
+	if (!currentRecords.ok) {
+		return currentRecords;
+	}
+
+	const changes = diffPinnedRecords(plan.records, currentRecords.value);
+	return changes.length === 0 ? ok(null) : failStalePlan(changes);
+};
+
+/** The plan that the user confirmed. `again` rebuilds it from the current cluster state. */
+export type ConfirmedPlan = {readonly plan: Plan; readonly replan: (signal: AbortSignal) => AsyncTask<Plan>};
+
+const getBlockedPlanText = (plan: Plan): {readonly subject: string; readonly hint: string} => isRollbackPlan(plan)
+	? {subject: 'The rollback', hint: 'Nothing was run. Plan the action again and review the new plan.'}
+	: {subject: 'The plan', hint: 'Nothing was written. Review the new plan.'};
+
+/** Adds the resource's name if the message does not already include it. */
+const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string => `${code}: ${object === null || message.includes(object) ? '' : `${object}: `}${message}`;
+
+/**
+ * Rebuilds the plan from the current cluster state, verifies that it matches the confirmed plan, and returns the new
+ * one.
+ * Errors: `moved`, `plan-stopped`, and planning errors.
+ */
+export async function * revalidatePlan({plan, replan: rebuildPlan}: ConfirmedPlan, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<Plan>, void> {
+	const fresh = yield * forwardProgress(rebuildPlan(signal));
+	if (!fresh.ok) {
+		return fresh;
+	}
+
+	if (fresh.value.digest !== plan.digest) {
+		const changes = diffPlans(plan, fresh.value);
+		return failStalePlan(changes.length > 0 ? changes : ['the plan now has different steps.']);
+	}
+
+	const blockers = getUnacknowledgedBlockers(fresh.value);
+	const {subject, hint} = getBlockedPlanText(plan);
+	return blockers.length === 0 ? ok(fresh.value) : fail('plan-stopped', `${subject} is now blocked: ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`, hint);
+}

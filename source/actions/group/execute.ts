@@ -1,0 +1,186 @@
+import {getCachedUsername, loadUsername} from '../../session/identity.ts';
+import type {Session} from '../../session/types.ts';
+import {createProgressStep, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {formatUtcTime} from '../../shared/time.ts';
+import type {HelmOutcome} from '../execute/helm-outcome.ts';
+import {verifyPlanIsCurrent} from '../execute/verify.ts';
+import {getGroupSupport} from '../registry.ts';
+import {buildFinalMemberOutcome, createInitialGroupOutcome, findMemberBlockReason, getGroupError, getMemberJournalResult, shouldAbortGroup, updateMemberOutcome} from './outcome.ts';
+import {getRemainingMembers} from './plan.ts';
+import {formatMemberJournalReason, getGroupJournalAction} from './resume.ts';
+import type {GroupAction, GroupMember, GroupOutcome, GroupPlan} from './types.ts';
+
+/** The caller must redact `reason`. */
+type MemberJournalEntry = {readonly release: string; readonly result: string; readonly reason: string | null};
+
+/**
+ * Appends a journal entry under the group's digest, so that a later run can tell which releases belonged to the group.
+ * The release's own plan is journaled separately. Errors: `state-unwritable`.
+ */
+const writeMemberJournalEntry = async (session: Session, {action, digest, members}: GroupPlan, {release, result, reason}: MemberJournalEntry): Promise<Result<null>> => {
+	const cluster = members.map(({plan}) => plan?.cluster).find(identity => identity !== undefined);
+	const {context, server} = cluster ?? session.location;
+	return session.files.journal({
+		time: formatUtcTime(session.clock.now()),
+		context,
+		server,
+		person: getCachedUsername(session),
+		release,
+		action: getGroupJournalAction(action),
+		digest,
+		step: null,
+		result,
+		reason,
+	});
+};
+
+/** `last` is the latest partial outcome, kept because an error result does not include one. */
+type MemberExecutionResult = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
+
+/**
+ * Runs one release's plan with its own verification, backup and journal entries.
+ * `stopSignal` takes effect only before the backup or during the final watch, so that it never leaves a release half
+ * changed.
+ * @yields Progress and partial outcomes.
+ */
+async function * executeMember(session: Session, action: GroupAction, {plan}: GroupMember, stopSignal: AbortSignal): AsyncGenerator<TaskUpdate<HelmOutcome>, MemberExecutionResult, void> {
+	const interruption = new AbortController();
+	let lastOutcome: HelmOutcome | null = null;
+	const onStop = (): void => {
+		if (lastOutcome === null || lastOutcome.phase === 'watch') {
+			interruption.abort();
+		}
+	};
+
+	stopSignal.addEventListener('abort', onStop);
+	if (stopSignal.aborted) {
+		onStop();
+	}
+
+	try {
+		const steps = getGroupSupport(action).execute(session, {plan: plan!}, interruption.signal);
+		for (;;) {
+			const step = await steps.next();
+			if (step.done) {
+				return {result: step.value, last: step.value.ok ? step.value.value : lastOutcome};
+			}
+
+			if (step.value.kind === 'partial') {
+				lastOutcome = step.value.value;
+				if (stopSignal.aborted) {
+					onStop();
+				}
+			}
+
+			yield step.value;
+		}
+	} finally {
+		stopSignal.removeEventListener('abort', onStop);
+	}
+}
+
+type GroupExecution = {readonly plan: GroupPlan};
+
+/** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
+const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
+	if (plan.unavailable !== null) {
+		return fail('read-only', plan.unavailable.message, 'Run again without --read-only and --from to apply the plan.');
+	}
+
+	if (plan.verdict === 'stop') {
+		return fail('plan-stopped', 'Preflight checks failed. Nothing was run.');
+	}
+
+	for (const member of getRemainingMembers(plan)) {
+		const verified = await verifyPlanIsCurrent(session, member.plan!, signal);
+		if (!verified.ok) {
+			return {ok: false, problem: {...verified.problem, message: `${member.release}: ${verified.problem.message}`}};
+		}
+	}
+
+	return signal.aborted ? fail('interrupted', 'Interrupted before anything was run.') : ok(null);
+};
+
+/** Records the group's members in the journal before any of them runs. */
+const journalGroupStart = async (session: Session, plan: GroupPlan): Promise<Result<null>> => {
+	await loadUsername(session);
+	for (const member of plan.members) {
+		const {release, skip} = member;
+		const reason = formatMemberJournalReason(member, plan);
+		const written = await writeMemberJournalEntry(session, plan, {release, result: skip === null ? 'started' : 'skipped', reason});
+		if (!written.ok) {
+			return written;
+		}
+	}
+
+	return ok(null);
+};
+
+type GroupRunSteps = AsyncGenerator<TaskUpdate<GroupOutcome>, GroupOutcome, void>;
+
+/**
+ * Runs one release of the group, unless a release that must precede it did not succeed.
+ * @yields Progress and the group's partial outcome.
+ */
+async function * runGroupMember(session: Session, before: GroupOutcome, member: GroupMember, stopSignal: AbortSignal): GroupRunSteps {
+	const {release} = member;
+	const blocked = findMemberBlockReason(member, before);
+	if (blocked !== null) {
+		return updateMemberOutcome(before, release, {state: 'blocked', why: blocked});
+	}
+
+	let outcome = updateMemberOutcome(before, release, {state: 'running'});
+	yield {kind: 'partial', value: outcome};
+	const steps = executeMember(session, before.plan.action, member, stopSignal);
+	for (;;) {
+		const step = await steps.next();
+		if (step.done) {
+			const {result, last} = step.value;
+			return updateMemberOutcome(outcome, release, buildFinalMemberOutcome(result.ok ? null : result.problem, last));
+		}
+
+		if (step.value.kind === 'partial') {
+			outcome = {...updateMemberOutcome(outcome, release, {outcome: step.value.value}), stopping: stopSignal.aborted};
+			yield {kind: 'partial', value: outcome};
+		} else {
+			yield {...step.value, what: `${release}: ${step.value.what}`};
+		}
+	}
+}
+
+/**
+ * Runs each release's plan in order. A failed release blocks those that must follow it; the others continue. All plans
+ * are verified up front, and each again before it runs.
+ * Aborting lets the current release finish and skips the rest. Running the same group again resumes it.
+ * Errors: `moved`, `plan-stopped`, `read-only`, `state-unwritable` (nothing was run), `action-failed`, `interrupted`,
+ * or the error that prevented a release from running.
+ * @yields Progress and partial outcomes. The last one before an error has the state of every release.
+ */
+export async function * executeGroup(session: Session, {plan}: GroupExecution, signal: AbortSignal): AsyncTask<GroupOutcome> {
+	yield createProgressStep('checking for changes since planning');
+	const verified = await verifyGroupPlan(session, plan, signal);
+	const started = verified.ok ? await journalGroupStart(session, plan) : verified;
+	if (!started.ok) {
+		return started;
+	}
+
+	let outcome = createInitialGroupOutcome(plan);
+	let hasFatalError = false;
+	for (const member of getRemainingMembers(plan)) {
+		const {release} = member;
+		outcome = hasFatalError || signal.aborted
+			? updateMemberOutcome(outcome, release, {state: 'not-run', why: hasFatalError ? 'an earlier release could not be run' : 'the group was interrupted before this release'})
+			: yield * runGroupMember(session, outcome, member, signal);
+		outcome = {...outcome, stopping: signal.aborted};
+		const memberOutcome = outcome.members.find(candidate => candidate.release === release)!;
+		hasFatalError ||= memberOutcome.problem !== null && shouldAbortGroup(memberOutcome.problem) && memberOutcome.problem.code !== 'interrupted';
+		await writeMemberJournalEntry(session, plan, {release, result: getMemberJournalResult(memberOutcome), reason: memberOutcome.why === null ? null : session.redactor.text(memberOutcome.why.split('\n', 1)[0]!)});
+		yield {kind: 'partial', value: outcome};
+	}
+
+	const done: GroupOutcome = {...outcome, phase: 'done'};
+	yield {kind: 'partial', value: done};
+	const error = getGroupError(done);
+	return error === null ? ok(done) : {ok: false, problem: error};
+}

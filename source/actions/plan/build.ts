@@ -1,0 +1,224 @@
+import {createHash} from 'node:crypto';
+import {isProtectedTarget, type ProtectionConfig} from '../../config/protected.ts';
+import {readHelmOwnership} from '../../drift/desired.ts';
+import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import type {ClusterIdentity} from '../../kubernetes/types.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
+import type {History, ReleaseReference} from '../../release/history/types.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {compareText} from '../../shared/format.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
+import type {RollbackFacts} from '../rollback/facts.ts';
+import {getPlanVerdict, type PinnedRecord, type Plan, type PlanAction, type PlanBlocker, type PlannedObject, type PlanStep} from './types.ts';
+
+/**
+ * Returns the name that the user must type or pass to `--confirm-context` in a protected context or namespace,
+ * otherwise null. Falls back to the server address if there is no kube context.
+ */
+export const getContextToConfirm = ({cluster, protectedContext}: Pick<Plan, 'cluster' | 'protectedContext'>): string | null => protectedContext ? cluster.context ?? cluster.server : null;
+
+/** The parts of a plan that must not change between preview and execution. */
+type DigestInput = {
+	readonly action: PlanAction;
+	readonly cluster: ClusterIdentity;
+	readonly records: readonly PinnedRecord[];
+	readonly steps: readonly PlanStep[];
+	readonly objects: readonly PlannedObject[];
+};
+
+/** Makes the digest independent of the key order that the server returned. */
+const sortKeysDeep = (value: JsonValue): JsonValue => {
+	if (typeof value !== 'object' || value === null) {
+		return value;
+	}
+
+	return Array.isArray(value)
+		? (value as readonly JsonValue[]).map(item => sortKeysDeep(item))
+		: Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => compareText(a, b)).map(([key, inner]) => [key, sortKeysDeep(inner)]));
+};
+
+const isChangedByPlan = ({change}: PlannedObject): boolean => ['create', 'patch', 'delete'].includes(change);
+
+const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
+	object.address,
+	object.change,
+	isChangedByPlan(object) ? object.uid : null,
+	object.fields.filter(({outcome}) => outcome !== 'survives').map(({path, live}) => [formatFieldPath(path), sortKeysDeep(live)]),
+];
+
+/** Excludes resourceVersion, which changes on every status update. The patched fields are hashed separately. */
+const serializePatchOptions = ({target, propagation, disowned, owned}: ObjectPatch): JsonValue => [
+	target.uid,
+	propagation,
+	disowned.map(({manager, operation}) => [manager, operation]),
+	owned.map(entry => sortKeysDeep(entry)),
+];
+
+const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => [
+	id,
+	command,
+	...patch === null
+		? []
+		: [[
+			patch.object,
+			patch.operation,
+			patch.changes.map(({path, from, to}) => [path, sortKeysDeep(from), sortKeysDeep(to)]),
+			...patch.subject === 'object' ? [serializePatchOptions(patch)] : [],
+		]],
+];
+
+/**
+ * Returns a hexadecimal SHA-256 of the cluster identity, each release record's UID and resourceVersion, the exact
+ * commands and patches, and each resource's planned change. For changed resources it also covers the UID and the live
+ * values of the changed fields.
+ * Messages, acknowledgments, backup names and timestamps are excluded, so the same action on the same state always has
+ * the same digest.
+ */
+const computePlanDigest = ({action, cluster, records, steps, objects}: DigestInput): string => createHash('sha256').update(JSON.stringify([
+	action,
+	[cluster.context, cluster.server, cluster.namespace, cluster.uid],
+	records.toSorted((a, b) => compareText(a.name, b.name)).map(({name, uid, resourceVersion}) => [name, uid, resourceVersion]),
+	objects.toSorted((a, b) => compareText(a.address, b.address)).map(object => serializeResource(object)),
+	steps.map(step => serializeStep(step)),
+])).digest('hex');
+
+export const minDigestLength = 16;
+
+/** Accepts the full digest or a prefix of at least `minDigestLength` characters. */
+export const matchesDigest = (given: string, digest: string): boolean => given.length >= minDigestLength && digest.startsWith(given.toLowerCase());
+
+/**
+ * Returns the acknowledged external owners of the release, such as a GitOps controller. The user must type each name,
+ * so that an owner is not bypassed by accident.
+ */
+export const listOwnersToConfirm = ({reasons}: Pick<Plan, 'reasons'>): readonly string[] => [...new Set(reasons.flatMap(({code, object, acknowledged}) => code === 'owned-elsewhere' && acknowledged && object !== null ? [object] : []))];
+
+/** The cluster, release history and session mode that a plan is built for. */
+export type PlanContext = {
+	readonly history: History;
+	readonly cluster: ClusterIdentity;
+	readonly protection: ProtectionConfig;
+	readonly backend: 'cluster' | 'folder' | 'demo';
+	readonly readOnly: boolean;
+};
+
+type PlanContents = {readonly reasons: readonly PlanBlocker[]; readonly steps: readonly PlanStep[]; readonly objects: readonly PlannedObject[]};
+
+/** The fields common to the plans of all actions. */
+type BasePlan = Pick<Plan, 'release' | 'cluster' | 'digest' | 'verdict' | 'reasons' | 'steps' | 'objects' | 'protectedContext' | 'where' | 'records' | 'unavailable'>;
+
+/** Returns `CONTEXT › NAMESPACE › RELEASE` for the plan heading and confirmation prompt. */
+const formatPlanTarget = ({context, server, namespace}: ClusterIdentity, release: string): string => [context ?? server ?? 'no context', namespace, release].join(' › ');
+
+/** Captures each release record's UID and resourceVersion so that execution can detect a stale plan. */
+export const pinRecords = (history: History): readonly PinnedRecord[] => history.revisions.map(({record: {object}, revision}) => ({
+	name: object.name,
+	uid: object.uid,
+	resourceVersion: object.resourceVersion,
+	revision,
+}));
+
+/** Returns why this session cannot execute any plan, or null if it can. */
+const findSessionRestriction = ({readOnly, backend}: PlanContext): PlanBlocker | null => {
+	const reason = {object: null, acknowledge: null, acknowledged: false};
+	if (backend === 'folder') {
+		return {...reason, code: 'folder', message: 'This release was loaded from files, so the plan can only be previewed.'};
+	}
+
+	return readOnly ? {...reason, code: 'read-only', message: 'This session is read-only, so the plan can only be previewed.'} : null;
+};
+
+/**
+ * Builds the safety fields that every action needs: digest, pinned records, verdict and required confirmations.
+ * The verdict is `stop` while any blocker is unacknowledged. Session limits (read-only, offline) go in `unavailable`,
+ * because they do not depend on the action.
+ */
+export const buildBasePlan = <A extends PlanAction>(action: A, release: ReleaseReference, planContext: PlanContext, {reasons, steps, objects}: PlanContents): BasePlan & {readonly action: A} => {
+	const {history, cluster, protection} = planContext;
+	const records = pinRecords(history);
+	return {
+		action,
+		release,
+		cluster,
+		digest: computePlanDigest({
+			action,
+			cluster,
+			records,
+			steps,
+			objects,
+		}),
+		verdict: getPlanVerdict(reasons),
+		reasons,
+		steps,
+		objects,
+		protectedContext: isProtectedTarget(protection, cluster),
+		where: formatPlanTarget(cluster, release.name),
+		records,
+		unavailable: findSessionRestriction(planContext),
+	};
+};
+
+/** Omitted properties default to null or empty, meaning unknown. */
+export const createPlannedResource = ({address, apiVersion, kind}: ManifestObject, rest: Pick<PlannedObject, 'change' | 'why'> & Partial<PlannedObject>): PlannedObject => ({
+	address,
+	apiVersion,
+	kind,
+	fields: [],
+	refusal: null,
+	owner: null,
+	uid: null,
+	live: null,
+	wanted: null,
+	...rest,
+});
+
+/** Returns `NAMESPACE/NAME` from the Helm ownership annotations, or null if they are absent. */
+export const getOwningRelease = (live: JsonValue, {namespace: defaultNamespace}: Pick<ClusterIdentity, 'namespace'>): string | null => {
+	const {release, namespace} = readHelmOwnership(live);
+	return release === null ? null : `${namespace ?? defaultNamespace}/${release}`;
+};
+
+export const summarizeLiveResource = (live: JsonValue, cluster: Pick<ClusterIdentity, 'namespace'>): Pick<PlannedObject, 'owner' | 'uid' | 'live'> => ({owner: getOwningRelease(live, cluster), uid: parseLiveObjectMetadata(live)?.uid ?? null, live});
+
+export const buildClientDeadNotes = ({clientDead, lock}: Pick<RollbackFacts, 'clientDead' | 'lock'>): readonly string[] => clientDead === null || lock === null || lock.verdict === 'held' ? [] : [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
+
+/** Explains how to resume each tool that manages the release after the action. */
+export const buildResumeNotes = (owners: readonly ExternalOwner[]): readonly string[] => [...new Set(owners.map(({tool}) => tool))].map(tool => `Afterward, ${resumeInstructions[tool]}.`);
+
+export const buildClusterIdentityNotes = ({cluster, backend}: Pick<RollbackFacts, 'cluster' | 'backend'>): readonly string[] => cluster.uid === null && backend === 'cluster' ? ['Cannot read the kube-system namespace UID, so the cluster is identified by its release record UIDs.'] : [];
+
+/** How long to watch a previously locked release for a late write by the original Helm client. */
+export const lateWriteWatchSeconds = 60;
+
+const readOnlyStepDefaults = {command: null, patch: null, reverse: 'not needed: this step is read-only'};
+
+export const createBackupStep = (title: string, effect = 'saves an exact copy of each release record to a file that only you can read'): PlanStep => ({
+	id: 'backup',
+	title,
+	command: null,
+	patch: null,
+	effect,
+	precondition: 'the cluster and release records are unchanged since planning',
+	reverse: 'not needed: this step does not change the cluster',
+});
+
+export const createHistoryBackupStep = ({revisions, release}: History): PlanStep => createBackupStep(`back up ${revisions.length === 1 ? 'the release record' : `all ${revisions.length} release records`} of ${release.name}`);
+
+export const createCheckStep = (title: string, precondition: string): PlanStep => ({
+	id: 'check',
+	title,
+	...readOnlyStepDefaults,
+	effect: 'reads the release records again',
+	precondition,
+});
+
+/** The final step of every action on a locked release. */
+export const watchStep: PlanStep = {
+	id: 'watch',
+	title: `watch the release records for ${lateWriteWatchSeconds} s`,
+	...readOnlyStepDefaults,
+	effect: 'detects a late write by the Helm client that held the lock; can be skipped',
+	precondition: 'the check has completed',
+};

@@ -1,0 +1,121 @@
+import type {AuditEntry} from '../../audit/entries.ts';
+import type {Recommendation} from '../../release/history/rollback-target.ts';
+import type {LockVerdict} from '../../release/history/types.ts';
+import type {PlannedPatch} from '../../release/storage/types.ts';
+import {backupFormat, type SavedPlan} from '../../session/backups.ts';
+import {isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
+import type {Triage} from '../../triage/types.ts';
+import {formatRecordAddress} from '../writes/plan.ts';
+import type {Plan} from './types.ts';
+
+/**
+ * Lists the records that Helm's uninstall deletes, oldest first, as our own deletions so that undo can recreate them.
+ */
+const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan): readonly PlannedPatch[] => action === 'uninstall'
+	? prunes.toReversed().map(({name}) => ({
+		subject: 'record',
+		object: formatRecordAddress({kind: release.driver === 'configmap' ? 'ConfigMap' : 'Secret', namespace: release.namespace ?? cluster.namespace, name}),
+		operation: 'delete',
+		changes: [],
+	}))
+	: [];
+
+export const serializeBackupPlan = (plan: Plan): string => {
+	const {action, digest, release, cluster, steps} = plan;
+	const saved: SavedPlan = {
+		action,
+		digest,
+		release: {namespace: release.namespace ?? cluster.namespace, name: release.name, driver: release.driver},
+		cluster: {context: cluster.context, server: cluster.server, uid: cluster.uid},
+		writes: [...listUninstallRecordDeletions(plan), ...steps.flatMap(({patch}) => patch === null ? [] : [patch])],
+	};
+	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
+};
+
+/** A backup that helm-triage made on this machine before an action. */
+export type LocalBackup = {
+	/** The ID to pass to `undo`. */
+	readonly id: string;
+	/** The action's plan, or null if the plan file is unreadable. */
+	readonly plan: SavedPlan | null;
+	/** The number of release records in the backup. */
+	readonly records: number;
+	/** The action that made the backup, or null if it is not in the journal. */
+	readonly act: AuditEntry | null;
+};
+
+/** If the plan is unreadable, falls back to the backup ID, which ends with the release's namespace and name. */
+export const isBackupOfRelease = ({id, plan}: Pick<LocalBackup, 'id' | 'plan'>, {namespace, name}: {readonly namespace: string; readonly name: string}): boolean => plan === null
+	? id.endsWith(`-${namespace}-${name}`)
+	: plan.release.name === name && plan.release.namespace === namespace;
+
+/** The backup file that stores the diagnosis made before the action. */
+export const diagnosisFileName = '_seen.json';
+
+/** A finding as stored in a backup or report. `row` is the rule ID. */
+export type SavedFinding = {
+	readonly row: string;
+	readonly severity: string;
+	readonly confidence: string;
+	readonly title: string;
+	readonly meaning: string;
+	readonly evidence: ReadonlyArray<{readonly what: string; readonly where: string; readonly seen: boolean}>;
+};
+
+/** The diagnosis of a release at one point in time. Not redacted. */
+export type SavedDiagnosis = {
+	/** RFC 3339 UTC, by this machine's clock. */
+	readonly time: string;
+	readonly verdict: LockVerdict | string;
+	readonly findings: readonly SavedFinding[];
+	readonly recommended: {readonly title: string; readonly command: string | null; readonly needs: string | null} | null;
+	/** The recommended rollback target and the revisions that were skipped. */
+	readonly target: Recommendation;
+};
+
+export const toSavedDiagnosis = ({verdict, findings, recommended, target}: Triage, time: string): SavedDiagnosis => ({
+	time,
+	verdict,
+	findings: findings.map(({row, severity, confidence, title, meaning, evidence}) => ({
+		row,
+		severity,
+		confidence,
+		title,
+		meaning,
+		evidence: evidence.map(({what, where, seen}) => ({what, where, seen})),
+	})),
+	recommended: recommended === null ? null : {title: recommended.title, command: recommended.command, needs: recommended.needs},
+	target: {revision: target.revision, why: target.why, passedOver: target.passedOver},
+});
+
+export const serializeSavedDiagnosis = (seen: SavedDiagnosis): string => `${JSON.stringify(seen, null, '\t')}\n`;
+
+const hasStringFields = (value: JsonValue, ...keys: readonly string[]): boolean => isMapping(value) && keys.every(key => typeof value[key] === 'string');
+
+const isStringOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
+
+const getArrayField = (value: JsonValue, key: string): readonly JsonValue[] | null => {
+	const list = isMapping(value) ? value[key] ?? null : null;
+	return isList(list) ? list : null;
+};
+
+const isSavedFinding = (value: JsonValue): boolean => hasStringFields(value, 'row', 'severity', 'confidence', 'title', 'meaning')
+	&& getArrayField(value, 'evidence')?.every(item => hasStringFields(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean') === true;
+
+const isNumberOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'number';
+
+const isSavedRollbackTarget = (value: JsonValue): boolean => hasStringFields(value, 'why') && isMapping(value) && isNumberOrNull(value['revision'])
+	&& getArrayField(value, 'passedOver')?.every(item => hasStringFields(item, 'why') && isMapping(item) && typeof item['revision'] === 'number') === true;
+
+const isSavedRecommendation = (value: JsonValue): boolean => value === null
+	|| (hasStringFields(value, 'title') && isMapping(value) && isStringOrNull(value['command']) && isStringOrNull(value['needs']));
+
+/** Returns null if the file does not have the expected shape, for example after a manual edit. */
+export const parseSavedDiagnosis = (text: string): SavedDiagnosis | null => {
+	const value = parseJson(text);
+	return hasStringFields(value, 'time', 'verdict') && isMapping(value)
+		&& getArrayField(value, 'findings')?.every(finding => isSavedFinding(finding)) === true
+		&& isSavedRecommendation(value['recommended'] ?? null) && isSavedRollbackTarget(value['target'] ?? null)
+		? value as unknown as SavedDiagnosis
+		: null;
+};

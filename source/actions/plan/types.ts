@@ -1,0 +1,144 @@
+import type {Policy} from '../../config/policy.ts';
+import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
+import type {ApplyOutcomeStatus, FieldOwner} from '../../drift/types.ts';
+import type {ClusterIdentity} from '../../kubernetes/types.ts';
+import type {PrunedRecord} from '../../release/history/revisions.ts';
+import type {ReleaseReference} from '../../release/history/types.ts';
+import type {PlannedPatch} from '../../release/storage/types.ts';
+import type {FieldPath} from '../../shared/field-path.ts';
+import type {JsonValue} from '../../shared/json.ts';
+
+/** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
+export type PlanBlocker = {
+	readonly code: string;
+	readonly message: string;
+	readonly object: string | null;
+	readonly acknowledge: string | null;
+	/** An acknowledged blocker no longer prevents execution. */
+	readonly acknowledged: boolean;
+};
+
+/** The name of a plan in output and in the journal, usually the name of its action. */
+export type PlanAction = string;
+
+export type PlanStep = {
+	/** `run` invokes Helm, and `write` calls the Kubernetes API directly. */
+	readonly id: 'backup' | 'run' | 'write' | 'check' | 'watch';
+	readonly title: string;
+	/** The program and its exact arguments. Null if the step runs no program. */
+	readonly command: readonly string[] | null;
+	/** Set only for `write` steps. */
+	readonly patch: PlannedPatch | null;
+	readonly effect: string;
+	readonly precondition: string;
+	readonly reverse: string;
+};
+
+/** The predicted change to one field of a live resource. Values are unredacted. */
+export type PlannedField = {
+	readonly path: FieldPath;
+	/** The current value, or null if the field is absent. */
+	readonly live: JsonValue;
+	/** The desired value, or null if the field is removed. */
+	readonly wanted: JsonValue;
+	/**
+	 * `restored`: the field is updated. `survives`: it keeps a value that differs from the target. `fails`: the update
+	 * of the whole resource is rejected.
+	 */
+	readonly outcome: ApplyOutcomeStatus;
+	readonly reason: string;
+	/** The field manager of the live value. */
+	readonly owner: FieldOwner | null;
+	/** True if `--force-conflicts` takes the field from another manager. */
+	readonly taken: boolean;
+};
+
+/**
+ * Why a write is expected to fail: a server-side apply `conflict`, a rejection shown by a dry run or known rule
+ * (`refused`), an unconfirmed rejection (`may-be-refused`) or a missing permission (`may-not-write`).
+ */
+export type ResourceRejection = {readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write'; readonly message: string};
+
+export type PlannedObject = {
+	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
+	readonly address: string;
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly change: 'create' | 'patch' | 'delete' | 'keep' | 'same' | 'unknown';
+	readonly why: string;
+	/** Fields that differ from the desired state. Empty if the resource is created or deleted. */
+	readonly fields: readonly PlannedField[];
+	/** Why the write is expected to fail, or null if it should succeed. */
+	readonly refusal: ResourceRejection | null;
+	/**
+	 * The owning release (`NAMESPACE/NAME`) according to the live annotations. Null if the resource is unowned or
+	 * missing.
+	 */
+	readonly owner: string | null;
+	/** Null if the live resource is missing or was not read. */
+	readonly uid: string | null;
+	/** The full live and desired resources, needed as context for redacting field values. Null if absent. */
+	readonly live: JsonValue;
+	readonly wanted: JsonValue;
+};
+
+/**
+ * An image of the target revision and its use in the namespace: by a pod (`running`), only by a ReplicaSet without pods
+ * (`kept`) or not at all (`nowhere`).
+ */
+export type PlannedImage = {readonly image: string; readonly seen: 'running' | 'kept' | 'nowhere' | 'unknown'};
+
+/** A complete description of an action. The same value is previewed, executed and reported. */
+export type Plan = {
+	readonly action: PlanAction;
+	readonly release: ReleaseReference;
+	readonly from: number | null;
+	/** The target revision if the plan performs a rollback, otherwise null. */
+	readonly to: number | null;
+	readonly cluster: ClusterIdentity;
+	/** A hexadecimal SHA-256 from `computePlanDigest`. */
+	readonly digest: string;
+	readonly verdict: 'go' | 'stop';
+	readonly reasons: readonly PlanBlocker[];
+	readonly steps: readonly PlanStep[];
+	readonly objects: readonly PlannedObject[];
+	/** Labels of the hooks that will run, such as `pre-rollback Job/name`. */
+	readonly hooks: readonly string[];
+	/** Records that Helm prunes before creating the new revision. Empty with `--history-max=0`. */
+	readonly prunes: readonly PrunedRecord[];
+	/** Server-side or client-side apply. Null if Helm applies nothing or the method is unknown. */
+	readonly method: HelmApplyMethod | null;
+	readonly images: readonly PlannedImage[];
+	/** The resolved Helm settings and their sources. Null if the action does not run Helm. */
+	readonly policy: Policy | null;
+	readonly notes: readonly string[];
+	/** True if the user must also confirm the kube context name. */
+	readonly protectedContext: boolean;
+	/** `CONTEXT › NAMESPACE › RELEASE`, shown in the heading and the confirmation prompt. */
+	readonly where: string;
+	/** The release records at planning time. If they change before execution, the command exits with code 7. */
+	readonly records: readonly PinnedRecord[];
+	/** Set if the session is read-only or offline and cannot execute the plan, regardless of the verdict. */
+	readonly unavailable: PlanBlocker | null;
+};
+
+export type RollbackPlan = Plan & {readonly action: 'rollback'; readonly to: number; readonly policy: Policy};
+
+export const isRollbackPlan = (plan: Plan): plan is RollbackPlan => plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
+
+/** A release record's identity and version at planning time. */
+export type PinnedRecord = {
+	readonly name: string;
+	readonly uid: string | null;
+	readonly resourceVersion: string | null;
+	readonly revision: number | null;
+};
+
+type PlanWithBlockers = Pick<Plan, 'reasons'>;
+
+export const getUnacknowledgedBlockers = ({reasons}: PlanWithBlockers): readonly PlanBlocker[] => reasons.filter(({acknowledged}) => !acknowledged);
+
+/** The codes are passed back in when the same plan is rebuilt. */
+export const getAcknowledgedCodes = ({reasons}: PlanWithBlockers): readonly string[] => reasons.filter(({acknowledged}) => acknowledged).map(({code}) => code);
+
+export const getPlanVerdict = (reasons: readonly PlanBlocker[]): Plan['verdict'] => getUnacknowledgedBlockers({reasons}).length > 0 ? 'stop' : 'go';

@@ -1,0 +1,67 @@
+import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import type {MaybeKnown} from '../../shared/result.ts';
+import type {ResourceRejection} from '../plan/types.ts';
+
+/** A field conflict reported by the API server. */
+export type DryRunConflict = {readonly manager: string; readonly subresource: string | null; readonly path: string};
+
+/**
+ * The result of a server-side dry run for one resource.
+ * `applied`: `value` is the resulting resource, with any conflicts forced. `refused`: the API server rejected it.
+ * `not-tried`: the dry run was skipped, and `why` gives the reason.
+ */
+export type DryRunResult =
+	| {readonly kind: 'applied'; readonly value: JsonValue; readonly conflicts: readonly DryRunConflict[]}
+	| {readonly kind: 'refused'; readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other'; readonly message: string; readonly verb: string | null}
+	| {readonly kind: 'not-tried'; readonly why: string};
+
+/** A live hook resource and the result of a dry-run apply over it, which is null if no dry run was made. */
+export type LiveHookResource = {readonly live: MaybeKnown<JsonValue>; readonly dryRunResult: DryRunResult | null};
+
+type RejectedDryRun = Extract<DryRunResult, {readonly kind: 'refused'}>;
+
+/** API server errors about immutable fields, which apply to every apply method. */
+const immutableErrorPattern = /field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
+
+const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({code: 'may-not-write', message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`});
+
+const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({code: 'refused', message: `The API server rejected the dry run: ${message}`});
+
+/**
+ * Predicts from a rejected server-side dry run whether Helm's write will fail. Returns null if the result is
+ * inconclusive.
+ * With server-side apply, Helm sends the same request. A client-side patch can produce a different resource, so only
+ * policy, quota, webhook and immutable-field errors carry over. Client-side creation does not need the patch
+ * permission.
+ */
+export const inferRejectionFromDryRun = (dryRunResult: DryRunResult | undefined, method: HelmApplyMethod, exists: boolean): ResourceRejection | null => {
+	if (dryRunResult?.kind !== 'refused') {
+		return null;
+	}
+
+	const {code, message, verb} = dryRunResult;
+	switch (code) {
+		case 'dry-run-forbidden': {
+			return null;
+		}
+
+		case 'forbidden': {
+			if (verb !== null) {
+				return method === 'ssa' || exists ? toPermissionRejection(dryRunResult) : null;
+			}
+
+			return toServerRejection(dryRunResult);
+		}
+
+		case 'invalid': {
+			return method === 'ssa' || (exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: ')) ? toServerRejection(dryRunResult) : null;
+		}
+
+		case 'not-found':
+		case 'other': {
+			// A kind that is not served has its own blocker.
+			return method === 'ssa' && !message.startsWith('no matches for kind') ? toServerRejection(dryRunResult) : null;
+		}
+	}
+};

@@ -1,0 +1,224 @@
+import type {PolicyFlags} from '../../config/policy.ts';
+import {resolvePolicy} from '../../config/resolve-policy.ts';
+import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
+import {indexAutoscalers} from '../../drift/related-objects.ts';
+import type {Release} from '../../helm/types.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
+import {readHookDocuments} from '../../manifest/objects.ts';
+import {recommendRevision} from '../../release/history/rollback-target.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import {identifyCluster} from '../../session/identity.ts';
+import type {CachedSession, Session} from '../../session/types.ts';
+import {formatCount} from '../../shared/format.ts';
+import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {fail, notRequested, toKnown, toUnknown, type MaybeKnown} from '../../shared/result.ts';
+import {collectReleaseFacts} from '../../triage/collect.ts';
+import {isRollbackHook} from '../plan/hooks.ts';
+import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
+import {dryRunResources, findHelmForPlan, finishPlanning, readExistingHookResources, readResourcesByAddress} from '../preflight/collect.ts';
+import {findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
+import {findStoredRevision, getRollbackApplyMethod, listWorkloadImages, type RollbackFacts, type RunningImages} from './facts.ts';
+import {planRollbackResources} from './objects.ts';
+import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
+
+/** Enough for any release, while bounding the response in very large namespaces. */
+const maxImageScanResources = 500;
+
+/** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
+const readRunningImages = async (cluster: Cluster, namespace: string, signal: AbortSignal): Promise<MaybeKnown<RunningImages>> => {
+	const list = async (apiVersion: string, kind: string): ReturnType<Cluster['list']> => cluster.list({
+		apiVersion,
+		kind,
+		namespace,
+		labelSelector: null,
+		fieldSelector: null,
+		limit: maxImageScanResources,
+	}, signal);
+	const [pods, replicaSets] = await Promise.all([list('v1', 'Pod'), list('apps/v1', 'ReplicaSet')]);
+	if (!pods.ok) {
+		return toUnknown(pods.problem);
+	}
+
+	return replicaSets.ok
+		? toKnown({
+			pods: new Set(pods.value.flatMap(pod => listWorkloadImages(pod))),
+			replicaSets: new Set(replicaSets.value.flatMap(set => listWorkloadImages(set))),
+			whole: pods.value.length < maxImageScanResources && replicaSets.value.length < maxImageScanResources,
+		})
+		: toUnknown(replicaSets.problem);
+};
+
+export type RollbackInput = {
+	/** Null means the current namespace. */
+	readonly namespace: string | null;
+	readonly name: string;
+	/** Null selects the recommended revision. */
+	readonly to: number | null;
+	/** Blocker codes that the user acknowledged. */
+	readonly acknowledge: readonly string[];
+	/** Overrides for the default Helm flags. */
+	readonly flags: PolicyFlags;
+};
+
+type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
+
+const readRollbackManifests = async ({documents}: CachedSession, current: Release | null, target: Release | null, signal: AbortSignal): Promise<RollbackManifests> => {
+	const rollbackHooks = (target?.hooks ?? []).filter(hook => isRollbackHook(hook));
+	return {
+		current: await documents(current?.manifest ?? '', signal),
+		target: await documents(target?.manifest ?? '', signal),
+		hooks: await readHookDocuments(rollbackHooks, signal),
+	};
+};
+
+type BaseRollbackFacts = Omit<RollbackFacts, keyof RollbackManifests | 'served' | 'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'>;
+
+const emptyRollbackClusterFacts: Pick<RollbackFacts, 'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'> = {
+	live: new Map(),
+	dryRunResult: new Map(),
+	hookObjects: new Map(),
+	denied: [],
+	clusterContext: emptyDriftClusterContext,
+	running: notRequested,
+};
+
+/**
+ * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
+ * namespace.
+ */
+async function * collectRollbackFacts(cachedSession: CachedSession, facts: BaseRollbackFacts, signal: AbortSignal): AsyncGenerator<ProgressStep, RollbackFacts, void> {
+	const {cluster, redactor, backend} = cachedSession;
+	const {history, to} = facts;
+	yield createProgressStep('reading the manifests');
+	const current = findStoredRevision(history, history.believed.last)?.record.decoded?.release ?? null;
+	const target = findStoredRevision(history, to)?.record.decoded?.release ?? null;
+	const manifests = await readRollbackManifests(cachedSession, current, target, signal);
+	if (cluster === null) {
+		return {...facts, ...manifests, ...emptyRollbackClusterFacts, served: notRequested};
+	}
+
+	yield createProgressStep('discovering API resources');
+	const discovery = await cluster.discover(signal);
+	const served: RollbackFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
+	const {created, changed, same, dropped} = compareRollbackManifests({...manifests, served, cluster: facts.cluster});
+	const objects = [...created, ...changed, ...same, ...dropped];
+	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
+	const {namespace} = facts.cluster;
+	const partialFacts = {...facts, ...manifests, served};
+	const [live, hookObjects, autoscalers, running] = await Promise.all([
+		readResourcesByAddress(objects, cluster, redactor, signal),
+		backend === 'folder' ? emptyRollbackClusterFacts.hookObjects : readExistingHookResources(cluster, partialFacts, redactor, signal),
+		cluster.list({
+			apiVersion: 'autoscaling/v2',
+			kind: 'HorizontalPodAutoscaler',
+			namespace,
+			labelSelector: null,
+			fieldSelector: null,
+			limit: null,
+		}, signal),
+		backend === 'folder' ? notRequested : readRunningImages(cluster, namespace, signal),
+	]);
+	return {
+		...partialFacts,
+		...emptyRollbackClusterFacts,
+		live,
+		hookObjects,
+		clusterContext: autoscalers.ok ? indexAutoscalers(autoscalers.value) : emptyDriftClusterContext,
+		running,
+	};
+}
+
+/** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
+const selectDryRunResources = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] => objects.filter(({wanted: desired, change}) => desired !== null && (getRollbackApplyMethod(facts) === 'ssa' || change !== 'same'));
+
+/** Lists creations and deletions. Patches are omitted because the dry runs already check that permission. */
+const listRollbackOperations = (objects: readonly PlannedObject[]): readonly ResourceOperation[] => objects.flatMap(({address, apiVersion, kind, change}) => change === 'create' || change === 'delete'
+	? [{
+		address,
+		apiVersion,
+		kind,
+		verb: change,
+	}]
+	: []);
+
+/**
+ * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
+ * Returns null if aborted.
+ */
+async function * runRollbackPreflight({cluster, backend}: Session, facts: RollbackFacts, signal: AbortSignal): AsyncGenerator<ProgressStep, RollbackPlan | null, void> {
+	const changes = compareRollbackManifests(facts);
+	yield createProgressStep('comparing with live resources');
+	const predicted = planRollbackResources(facts, changes);
+	if (cluster === null || backend === 'folder') {
+		return assembleRollbackPlan(facts, changes, predicted);
+	}
+
+	yield createProgressStep('checking permissions');
+	const denied = await findMissingHelmPermissions(cluster, {
+		objects: listRollbackOperations(predicted),
+		records: ['create', 'update'],
+		driver: facts.release.driver,
+		namespace: facts.cluster.namespace,
+	}, facts.served, signal);
+	const preflightFacts = {...facts, denied, dryRunResult: yield * dryRunResources(cluster, selectDryRunResources(predicted, facts), signal)};
+	const verified = planRollbackResources(preflightFacts, changes);
+	return signal.aborted ? null : assembleRollbackPlan(preflightFacts, changes, verified);
+}
+
+/**
+ * Plans a rollback from the release's diagnosis, live resources and server-side dry runs. Makes no changes.
+ * `helm rollback --dry-run` is not used because it reports success without comparing anything (verified on Helm 3.22.0
+ * and 4.3.1).
+ * Errors: read errors, `interrupted`, and `plan-stopped` if no revision was specified and none can be recommended.
+ */
+export async function * planRollback(session: Session, {namespace, name, to, acknowledge, flags}: RollbackInput, signal: AbortSignal): AsyncTask<RollbackPlan> {
+	// Share cached reads so that the diagnosis and the plan see the same cluster state.
+	const cachedSession = createCachedSession(session);
+	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession));
+	if (!read.ok) {
+		return read;
+	}
+
+	const {history, serverTime, facts: triageFacts} = read.value;
+	if (history.revisions.length === 0) {
+		return fail('not-found', `Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${history.release.namespace ?? session.location.namespace}/${name}\` for recovery options.`);
+	}
+
+	const recommendation = to === null ? recommendRevision(history, triageFacts.apis) : null;
+	const targetRevision = to ?? recommendation?.revision ?? null;
+	if (targetRevision === null) {
+		return fail('plan-stopped', `Cannot recommend a rollback target for ${name}: ${recommendation?.why ?? 'no revisions found'}.`, 'Specify the revision to roll back to. Run `helm-triage history` to list revisions.');
+	}
+
+	const {release} = history;
+	const {backend, readOnly, clientDead, staleAfter, location} = session;
+	yield createProgressStep('identifying the cluster');
+	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	const facts = yield * collectRollbackFacts(cachedSession, {
+		release,
+		history,
+		lock: triageFacts.lock,
+		clientDead,
+		now: serverTime,
+		staleAfter,
+		to: targetRevision,
+		recommendation,
+		owners: triageFacts.owners,
+		...await findHelmForPlan(cachedSession, signal),
+		cluster: cluster.value,
+		helmFlags: location.helmFlags,
+		acknowledge,
+		policy: resolvePolicy('rollback', {
+			context: cluster.value.context, namespace: cluster.value.namespace, name: release.name, isOwned: triageFacts.owners.length > 0,
+		}, session.config.policies, flags),
+		policies: session.config.policies,
+		protection: session.config.protection,
+		backend,
+		readOnly,
+	}, signal);
+	return finishPlanning(yield * runRollbackPreflight(session, facts, signal), signal);
+}

@@ -1,0 +1,297 @@
+import {compareObjects} from '../../drift/compare.ts';
+import {buildDesiredObject} from '../../drift/desired.ts';
+import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.ts';
+import {readManagedFields, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
+import {builtInNormalizers} from '../../drift/normalize/registry.ts';
+import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
+import {isInHelmScheme, type ApplyContext, type HelmApplyMethod, type RevisionApply} from '../../drift/predict/apply-method.ts';
+import {createConflictExplainer, predictConflicts, type PredictedConflict} from '../../drift/predict/conflicts.ts';
+import {areLookupsEqual, encodeStringData} from '../../drift/predict/documents.ts';
+import {createApplySimulator} from '../../drift/predict/merge.ts';
+import {predictValidationError, toLivePath} from '../../drift/predict/next-operation.ts';
+import {validateImmutableChange, validateImmutableFields} from '../../drift/predict/rejections.ts';
+import type {FieldDifference} from '../../drift/types.ts';
+import {hasLiveKeepPolicy, type ManifestChanges, type ManifestObject} from '../../manifest/objects.ts';
+import {formatFieldPath, isPathPrefix, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {formatCount} from '../../shared/format.ts';
+import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
+import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
+import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
+import {findStoredRevision, getRollbackApplyMethod, type RollbackFacts} from './facts.ts';
+
+/**
+ * Only equivalent values are normalized here, because a rollback also resets fields that another manager legitimately
+ * owns.
+ */
+const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');
+
+/** A live resource and the write that Helm will make to it. */
+type FieldPredictionInput = {
+	readonly method: HelmApplyMethod;
+	/** Includes the metadata that Helm adds. `revision` is the rollback target. */
+	readonly write: RevisionApply;
+	readonly typed: boolean;
+	readonly live: JsonValue;
+	readonly managers: readonly ManagedFieldsEntry[];
+	readonly dryRunResult: DryRunResult | undefined;
+};
+
+/** The predicted effect of a write on a live resource. */
+type FieldPredictions = {readonly fields: readonly PlannedField[]; readonly refusal: ResourceRejection | null};
+
+/** Returns fields that differ from the target or exist only on the live resource. */
+function findDifferingFields({write: {desired}, live, managers}: FieldPredictionInput): readonly FieldDifference[] {
+	const {changes, extras} = compareObjects({
+		desired,
+		live,
+		managers,
+		normalizers: equivalenceNormalizers,
+		clusterContext: emptyDriftClusterContext,
+	});
+	return [...changes, ...extras.map(({path, live: value}): FieldDifference => ({
+		path,
+		change: 'extra',
+		stored: null,
+		live: value,
+	}))];
+}
+
+const formatFieldConflict = ({manager, subresource, path}: DryRunConflict): string => `${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
+
+/**
+ * Ignores conflicts with Helm itself. Helm migrates its client-side field ownership before a rollback, which a dry run
+ * cannot do.
+ */
+const getNonHelmConflicts = (dryRunResult: DryRunResult | undefined): readonly DryRunConflict[] => dryRunResult?.kind === 'applied' ? dryRunResult.conflicts.filter(({manager}) => manager !== helmManager) : [];
+
+const formatConflictMessage = (descriptions: readonly string[]): string => `Server-side apply will fail with a conflict: ${descriptions.slice(0, 4).join('; ')}${descriptions.length > 4 ? `; and ${descriptions.length - 4} more` : ''}. The resource will not be updated.`;
+
+type RejectionPrediction = {readonly conflicts: readonly PredictedConflict[]; readonly refusal: ResourceRejection | null};
+
+/** A dry-run result takes precedence over conflicts inferred from managedFields. */
+const findConflictRejection = ({method, write, dryRunResult}: FieldPredictionInput, conflicts: readonly PredictedConflict[]): ResourceRejection | null => {
+	if (method !== 'ssa' || write.forced) {
+		return null;
+	}
+
+	const descriptions = dryRunResult?.kind === 'applied'
+		? getNonHelmConflicts(dryRunResult).map(conflict => formatFieldConflict(conflict))
+		: conflicts.map(({path, entry}) => formatFieldConflict({...entry, path: formatFieldPath(path)}));
+	return descriptions.length === 0 ? null : {code: 'conflict', message: formatConflictMessage(descriptions)};
+};
+
+const predictRejection = (object: FieldPredictionInput, context: ApplyContext): RejectionPrediction => {
+	const {method, write, dryRunResult} = object;
+	const conflicts = method === 'ssa' ? predictConflicts(write, context) : [];
+	const found = findConflictRejection(object, conflicts) ?? inferRejectionFromDryRun(dryRunResult, method, true);
+	if (found !== null || dryRunResult?.kind === 'applied') {
+		return {conflicts, refusal: found};
+	}
+
+	const message = predictValidationError(method, write, context);
+	const isCertain = validateImmutableFields(encodeStringData(write.desired), context.live) !== null;
+	return {conflicts, refusal: message === null ? null : {code: isCertain ? 'refused' : 'may-be-refused', message}};
+};
+
+const arePathsOverlapping = (path: FieldPath, other: FieldPath): boolean => isPathPrefix(path, other) || isPathPrefix(other, path);
+
+/** True if the dry run shows that the API server leaves the live value unchanged. */
+const isUnchangedByDryRun = (dryRunResult: DryRunResult | undefined, path: FieldPath, liveField: ReturnType<typeof lookupField>): boolean => {
+	if (dryRunResult?.kind !== 'applied' || liveField === null) {
+		return false;
+	}
+
+	const dryRunField = lookupField(dryRunResult.value, path);
+	return dryRunField !== null && isJsonEqual(dryRunField.value, liveField.value);
+};
+
+/** The returned function predicts the outcome for one field, or returns null if there is nothing to report. */
+const createFieldPredictor = (object: FieldPredictionInput, context: ApplyContext, {conflicts, refusal: rejection}: RejectionPrediction) => {
+	const {method, write, live, managers, typed, dryRunResult} = object;
+	const predictValue = createApplySimulator(method, write, context);
+	const desiredResource = encodeStringData(write.desired);
+	const conflictReason = createConflictExplainer(conflicts, live);
+	const getRejectionReason = (path: FieldPath): string | null => rejection !== null && rejection.code === 'conflict' && conflicts.length > 0 ? conflictReason(path) : rejection?.message ?? null;
+	return (change: FieldDifference): PlannedField | null => {
+		const path = toLivePath(change.path, write.desired);
+		const {after, reason} = predictValue(path);
+		const liveField = lookupField(live, path);
+		const owner = findFieldOwner(managers, path, helmManager);
+		if (areLookupsEqual(after, liveField)) {
+			return change.change === 'extra'
+				? null
+				: {
+					path,
+					live: change.live,
+					wanted: change.stored,
+					outcome: 'survives',
+					reason,
+					owner,
+					taken: false,
+				};
+		}
+
+		if (after !== null && isUnchangedByDryRun(dryRunResult, path, liveField)) {
+			return null;
+		}
+
+		const rejectionReason = getRejectionReason(path) ?? (typed && dryRunResult?.kind !== 'applied' ? validateImmutableChange(desiredResource, live, path, after) : null);
+		return {
+			path,
+			live: liveField?.value ?? null,
+			wanted: after?.value ?? null,
+			outcome: rejectionReason === null ? 'restored' : 'fails',
+			reason: rejectionReason ?? reason,
+			owner,
+			taken: write.forced && conflicts.some(conflict => arePathsOverlapping(conflict.path, path)),
+		};
+	};
+};
+
+/**
+ * Predicts which fields of a live resource a rollback restores, removes or leaves different from the target, and
+ * whether the write is rejected. Extra fields that stay untouched are omitted.
+ * With client-side apply, Helm patches a custom resource with only the differences between the two manifests, so manual
+ * edits survive (verified on Helm 3.22.0 and 4.3.1).
+ */
+function predictFieldChanges(object: FieldPredictionInput): FieldPredictions {
+	const {method, write, live, managers, typed} = object;
+	const context: ApplyContext = {
+		typed,
+		entries: managers,
+		releaseManager: helmManager,
+		live,
+		upgrade: write,
+		rollback: null,
+	};
+	const found = predictRejection(object, context);
+	const predictField = createFieldPredictor(object, context, found);
+	const fields: PlannedField[] = [];
+	for (const change of findDifferingFields(object)) {
+		const field = predictField(change);
+		if (field !== null) {
+			fields.push(field);
+		}
+	}
+
+	const failedField = fields.find(({outcome}) => outcome === 'fails');
+	const resourceRejection = found.refusal ?? (failedField === undefined ? null : {code: 'refused' as const, message: failedField.reason});
+	const isWritten = fields.some(({outcome}) => outcome !== 'survives');
+	// With client-side apply, Helm 3 and 4 send no patch if nothing changes.
+	return resourceRejection === null || (method === 'csa' && !isWritten) ? {fields, refusal: null} : {fields: fields.map(field => field.outcome === 'restored' ? {...field, outcome: 'fails', reason: resourceRejection.message} : field), refusal: resourceRejection};
+}
+
+const planRemovedResource = (facts: RollbackFacts, object: ManifestObject): PlannedObject => {
+	const live = facts.live.get(object.address);
+	if (live?.known !== true) {
+		return createPlannedResource(object, {change: 'delete', why: `not in revision ${facts.to}; its live helm.sh/resource-policy was not checked`});
+	}
+
+	if (live.value === null) {
+		return createPlannedResource(object, {change: 'same', why: `not in revision ${facts.to} and already absent: nothing to delete`});
+	}
+
+	const prediction = hasLiveKeepPolicy(live.value)
+		? {change: 'keep', why: 'the live resource has helm.sh/resource-policy: keep, so Helm leaves it and stops tracking it'} as const
+		: {change: 'delete', why: `not in revision ${facts.to}`} as const;
+	return createPlannedResource(object, {...prediction, ...summarizeLiveResource(live.value, facts.cluster)});
+};
+
+/**
+ * Predicts the change from the stored manifests alone. After a full or partial uninstall, they no longer show whether
+ * the resource exists.
+ */
+const planUnreadResource = (facts: RollbackFacts, object: ManifestObject, isNew: boolean, isSameText: boolean): PlannedObject => {
+	const {history, to} = facts;
+	if (isNew) {
+		return createPlannedResource(object, {change: 'create', why: `only in revision ${to}; created, or overwritten if it exists`});
+	}
+
+	const status = findStoredRevision(history, history.believed.last)?.status;
+	if (status === 'uninstalled') {
+		return createPlannedResource(object, {change: 'create', why: 'the release was uninstalled'});
+	}
+
+	if (status === 'uninstalling') {
+		return createPlannedResource(object, {change: 'unknown', why: 'the uninstall may have deleted it'});
+	}
+
+	const prediction = isSameText
+		? {change: 'same', why: 'identical in both revisions; the live resource was not checked'} as const
+		: {change: 'patch', why: `differs between the latest revision and revision ${to}; the live resource was not checked`} as const;
+	return createPlannedResource(object, prediction);
+};
+
+const summarizeFieldOutcomes = ({fields}: Pick<PlannedObject, 'fields'>, isNew: boolean, to: number): string => {
+	const countFields = (expectedOutcome: string): number => fields.filter(({outcome}) => outcome === expectedOutcome).length;
+	const parts = [
+		...countFields('restored') > 0 ? [`${formatCount(countFields('restored'), 'field')} updated`] : [],
+		...countFields('fails') > 0 ? [`${formatCount(countFields('fails'), 'field')} rejected`] : [],
+		...countFields('survives') > 0 ? [`${formatCount(countFields('survives'), 'field')} left different from revision ${to}`] : [],
+	];
+	return `${isNew ? 'not in the latest revision but already exists; ' : ''}${parts.length === 0 ? 'already up to date' : parts.join(', ')}`;
+};
+
+function planTargetResource(facts: RollbackFacts, object: ManifestObject, previous: JsonValue, isSameText: boolean): PlannedObject {
+	const {live: liveResources, to, cluster, release, policy, dryRunResult: dryRunResults} = facts;
+	const live = liveResources.get(object.address);
+	if (live?.known !== true) {
+		return planUnreadResource(facts, object, previous === null, isSameText);
+	}
+
+	const method = getRollbackApplyMethod(facts);
+	const desired = buildDesiredObject(object.document.value, {release: release.name, namespace: cluster.namespace, namespaced: object.namespace !== null});
+	if (live.value === null) {
+		return createPlannedResource(object, {
+			change: 'create',
+			why: previous === null ? `only in revision ${to}` : 'missing from the cluster',
+			refusal: inferRejectionFromDryRun(dryRunResults.get(object.address), method, false),
+			wanted: desired,
+		});
+	}
+
+	const compared = predictFieldChanges({
+		method,
+		write: {
+			method,
+			forced: method === 'ssa' && policy.forceConflicts.value,
+			migrates: true,
+			previous,
+			desired,
+			revision: to,
+		},
+		typed: isInHelmScheme(object.apiVersion, object.kind),
+		live: live.value,
+		managers: readManagedFields(live.value),
+		dryRunResult: dryRunResults.get(object.address),
+	});
+	const isWritten = compared.refusal !== null || compared.fields.some(({outcome}) => outcome === 'restored');
+	return createPlannedResource(object, {
+		change: isWritten ? 'patch' : 'same',
+		why: summarizeFieldOutcomes(compared, previous === null, to),
+		...compared,
+		...summarizeLiveResource(live.value, facts.cluster),
+		wanted: desired,
+	});
+}
+
+const rollbackChangeOrder: ReadonlyArray<PlannedObject['change']> = ['delete', 'create', 'patch', 'keep', 'unknown', 'same'];
+
+const rankByImpact = ({change, refusal}: PlannedObject): number => refusal === null ? rollbackChangeOrder.indexOf(change) : -1;
+
+/**
+ * Predicts the change to each resource, ordered by impact: rejected, deleted, created, patched, kept, unchanged.
+ * Resources are compared with their live state field by field. If that could not be read, only the stored manifests are
+ * compared.
+ */
+export function planRollbackResources(facts: RollbackFacts, changes: ManifestChanges): readonly PlannedObject[] {
+	const objects: PlannedObject[] = Array.from(changes.dropped, object => planRemovedResource(facts, object));
+
+	const same = new Set(changes.same);
+	for (const object of [...changes.created, ...changes.changed, ...changes.same]) {
+		objects.push(planTargetResource(facts, object, changes.before.get(object.address)?.document.value ?? null, same.has(object)));
+	}
+
+	return objects.toSorted((a, b) => rankByImpact(a) - rankByImpact(b));
+}

@@ -1,0 +1,49 @@
+import {buildAuditEntries, matchesCluster} from '../../audit/entries.ts';
+import type {ReleaseReference} from '../../release/history/types.ts';
+import {isRecordFile, parseBackup, type SavedPlan} from '../../session/backups.ts';
+import type {Session} from '../../session/types.ts';
+import {mapConcurrently} from '../../shared/concurrency.ts';
+import {drainSteps} from '../../shared/progress.ts';
+import {ok, type Result} from '../../shared/result.ts';
+import {isBackupOfRelease, type LocalBackup} from '../plan/saved-plan.ts';
+
+/** `plan` is null if the backup is unreadable. `records` is the number of release records in it. */
+export type BackupSummary = {readonly id: string; readonly plan: SavedPlan | null; readonly records: number};
+
+const maxConcurrentBackupReads = 8;
+
+/**
+ * Lists all backups, newest first, including unreadable ones. Fails with `input-unreadable` if the backup directory
+ * cannot be read.
+ */
+export const listBackupSummaries = async ({files}: Pick<Session, 'files'>): Promise<Result<readonly BackupSummary[]>> => {
+	const ids = await files.listBackups();
+	if (!ids.ok) {
+		return ids;
+	}
+
+	const summaries = await drainSteps(mapConcurrently(ids.value, maxConcurrentBackupReads, async (id): Promise<BackupSummary> => {
+		const read = await files.readBackup(id);
+		const saved = read.ok ? parseBackup(id, read.value) : read;
+		return {id, plan: saved.ok ? saved.value.plan : null, records: read.ok ? read.value.filter(file => isRecordFile(file)).length : 0};
+	}, () => false));
+	return ok(summaries.filter(backup => backup !== null));
+};
+
+/**
+ * Lists local backups for the current cluster, newest first. A null `release` includes all releases.
+ * Backups are listed even if the journal is unreadable. Fails with `input-unreadable` if the backup directory is.
+ */
+export const listLocalBackups = async ({files, location}: Pick<Session, 'files' | 'location'>, release: Pick<ReleaseReference, 'namespace' | 'name'> | null): Promise<Result<readonly LocalBackup[]>> => {
+	const summaries = await listBackupSummaries({files});
+	if (!summaries.ok) {
+		return summaries;
+	}
+
+	const journal = await files.readJournal();
+	const auditEntries = new Map((journal.ok ? buildAuditEntries(journal.value.entries) : []).map(entry => [entry.backupId, entry]));
+	const releaseFilter = release === null ? null : {name: release.name, namespace: release.namespace ?? location.namespace};
+	return ok(summaries.value
+		.filter(backup => (releaseFilter === null || isBackupOfRelease(backup, releaseFilter)) && (backup.plan === null || matchesCluster(backup.plan.cluster, location)))
+		.map(backup => ({...backup, act: auditEntries.get(backup.id) ?? null})));
+};

@@ -1,0 +1,261 @@
+import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {decodeRecord} from '../../release/record/decode-record.ts';
+import {rewriteRecord} from '../../release/record/encode.ts';
+import type {PlannedPatch, RecordContent, RecordPatch, ReleaseRecordWriter} from '../../release/storage/types.ts';
+import type {Session} from '../../session/types.ts';
+import {resolveJsonPointer} from '../../shared/json-patch.ts';
+import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import type {TaskUpdate} from '../../shared/progress.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {writeJournal} from '../execute/audit.ts';
+import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from '../execute/verify.ts';
+import {summarizePlannedChange} from '../plan/format.ts';
+import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
+import type {PinnedRecord, Plan} from '../plan/types.ts';
+import type {WriteOutcome} from './outcome.ts';
+import {getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
+
+/** Live resources by address. Null means that the resource does not exist. */
+type WriteTargets = ReadonlyMap<string, JsonValue>;
+
+const listPlannedResourcePatches = ({steps}: Pick<Plan, 'steps'>): readonly ObjectPatch[] => steps.flatMap(({patch}) => patch?.subject === 'object' ? [patch] : []);
+
+/** Reads each resource that the plan modifies. Fails with the first read error. */
+export const readWriteTargets = async (session: Session, plan: Pick<Plan, 'steps'>, signal: AbortSignal): Promise<Result<WriteTargets>> => {
+	const targets = new Map(listPlannedResourcePatches(plan).map(({object, target}) => [object, target]));
+	if (targets.size === 0) {
+		return ok(new Map());
+	}
+
+	if (session.cluster === null) {
+		return fail('read-only', 'Cannot apply the plan without a cluster connection.');
+	}
+
+	const responses = await session.cluster.read(targets.values().toArray(), signal);
+	const found = new Map<string, JsonValue>();
+	for (const [index, address] of targets.keys().toArray().entries()) {
+		const response = responses[index]!;
+		if (!response.ok) {
+			return response;
+		}
+
+		const value = response.value.found === 'here' ? response.value.value : null;
+		session.redactor.learnJson(value);
+		found.set(address, value);
+	}
+
+	return ok(found);
+};
+
+const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: boolean): readonly string[] => {
+	const {object, operation, target, changes} = patch;
+	const live = parseLiveObjectMetadata(current);
+	if (live === null) {
+		return [`${object} was deleted.`];
+	}
+
+	if (live.uid !== target.uid) {
+		return [`${object} was deleted and recreated.`];
+	}
+
+	return operation === 'delete'
+		? (live.resourceVersion === target.resourceVersion || !isFirst ? [] : [`${object} was modified.`])
+		: changes.filter(({pointer, from}) => isFirst && !isJsonEqual(resolveJsonPointer(current, pointer)?.value ?? null, from)).map(({path}) => `${path} of ${object} was modified.`);
+};
+
+/**
+ * Fails with `moved` if a target changed since planning: its UID, a field to be patched or, for a deletion, its
+ * resourceVersion. Later writes to the same resource build on the first, so they are verified just before they run.
+ */
+export const verifyWriteTargets = (plan: Pick<Plan, 'steps'>, targets: WriteTargets): Result<null> => {
+	const patches = listPlannedResourcePatches(plan);
+	const changes = patches.flatMap((patch, index) => describeTargetChanges(patch, targets.get(patch.object) ?? null, patches.findIndex(({object}) => object === patch.object) === index));
+	return changes.length === 0 ? ok(null) : failStalePlan(changes);
+};
+
+/** Supplies the content for release record writes: `contentOf` for a patch, `saved` for a record to create. */
+export type WriteSource = {
+	readonly contentOf: (patch: RecordPatch, record: StoredRecord) => Result<RecordContent>;
+	readonly saved: (patch: RecordPatch) => Result<StoredRecord>;
+};
+
+/** Applies the plan's field changes to existing records. It cannot create records. */
+export const createPatchWriteSource = (maxBytes: number): WriteSource => ({
+	contentOf(patch, record) {
+		const {release} = decodeRecord(record, {maxBytes});
+		if (release === null) {
+			return fail('moved', `${patch.object} can no longer be decoded.`, 'The record was not changed. Reload the release and try again.');
+		}
+
+		const rewritten = rewriteRecord({object: record.object, json: release.json}, splitRecordChanges(patch));
+		return rewritten.ok ? ok(rewritten) : fail('action-failed', `${patch.object} would be ${rewritten.bytes} bytes, which exceeds the API server's size limit.`, 'The record was not changed.');
+	},
+	saved: ({object}) => fail('action-failed', `Cannot recreate ${object}: there is no backup of it.`),
+});
+
+type RecordWriteContext = {readonly session: Session; readonly writer: ReleaseRecordWriter; readonly source: WriteSource};
+
+/** The UID and resourceVersion of each release record after the last write. */
+type ExpectedRecordVersions = readonly PinnedRecord[];
+
+const {signal: recordWriteSignal} = new AbortController();
+
+const toExpectedRecordVersion = ({name, uid, resourceVersion}: StoredObject, revision: number | null): PinnedRecord => ({
+	name,
+	uid,
+	resourceVersion,
+	revision,
+});
+
+/** Creates, patches or deletes one release record and returns the expected versions of all records afterwards. */
+const writeRecord = async ({session: {store}, writer, source}: RecordWriteContext, patch: RecordPatch, {plan: {release, cluster}, before}: WriteOutcome, pinned: ExpectedRecordVersions): Promise<Result<ExpectedRecordVersions>> => {
+	const name = getPatchRecordName(patch);
+	const others = pinned.filter(record => record.name !== name);
+	if (patch.operation === 'create') {
+		const saved = source.saved(patch);
+		const restored = saved.ok ? await writer.restore(saved.value) : saved;
+		return restored.ok ? ok([...others, toExpectedRecordVersion(restored.value.object, null)]) : restored;
+	}
+
+	const expected = pinned.find(record => record.name === name);
+	const original = before.revisions.find(({record}) => record.object.name === name);
+	if (expected === undefined || original === undefined) {
+		return failStalePlan([`${name} in namespace ${release.namespace ?? cluster.namespace} was deleted.`]);
+	}
+
+	if (patch.operation === 'delete') {
+		const removed = await writer.remove({...original.record.object, uid: expected.uid, resourceVersion: expected.resourceVersion});
+		return removed.ok ? ok(others) : removed;
+	}
+
+	const read = await store.read(original.record.object, recordWriteSignal);
+	if (!read.ok) {
+		return read.problem.code === 'not-found' ? failStalePlan([`${name} was deleted.`]) : read;
+	}
+
+	const changes = diffPinnedRecords([expected], [toExpectedRecordVersion(read.value.object, null)]);
+	if (changes.length > 0) {
+		return failStalePlan(changes);
+	}
+
+	const content = source.contentOf(patch, read.value);
+	const written = content.ok ? await writer.rewrite(read.value, content.value) : content;
+	return written.ok ? ok([...others, toExpectedRecordVersion(written.value.object, expected.revision)]) : written;
+};
+
+/** Patches can conflict with status updates, which controllers write every second while pods start. */
+const maxPatchAttempts = 5;
+
+const {signal: resourceWriteSignal} = new AbortController();
+
+const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promise<Result<JsonValue>> => {
+	const [response = fail('read-only', 'Cannot apply the plan without a cluster connection.')] = await cluster?.read([target], resourceWriteSignal) ?? [];
+	return response.ok ? ok(response.value.found === 'here' ? response.value.value : null) : response;
+};
+
+/**
+ * Patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
+ * backup or from our previous write.
+ * A deletion requires exactly that state. A patch tolerates status updates and retries if one causes a conflict.
+ * Errors: `moved` and API errors.
+ */
+const writeResource = async (session: Session, patch: ObjectPatch, expected: JsonValue): Promise<Result<JsonValue>> => {
+	const {objects} = session;
+	if (objects === null) {
+		return fail('read-only', 'Cannot modify resources in read-only mode.');
+	}
+
+	if (patch.operation === 'delete') {
+		const removed = await objects.remove(expected, patch.propagation ?? 'Background');
+		return removed.ok ? ok(null) : removed;
+	}
+
+	let written: Result<JsonValue> = failStalePlan([`${patch.object} keeps being modified by another client.`]);
+	for (let attempt = 0; attempt < maxPatchAttempts; attempt += 1) {
+		const current = await readPatchTarget(session, patch);
+		if (!current.ok) {
+			return current;
+		}
+
+		if (current.value === null || !isJsonEqual(stripVolatileFields(current.value), stripVolatileFields(expected))) {
+			return failStalePlan([`${patch.object} ${current.value === null ? 'was deleted' : 'was modified by another client'}.`]);
+		}
+
+		written = await objects.patch(current.value, patch);
+		if (written.ok || written.problem.code !== 'moved') {
+			return written;
+		}
+	}
+
+	return written;
+};
+
+// Never aborted, because a write that was already sent cannot be canceled.
+const {signal: writeVerificationSignal} = new AbortController();
+
+/** The expected state of release records and resources after the last write. */
+type ExpectedWriteState = {readonly pinned: ExpectedRecordVersions; readonly targets: WriteTargets};
+
+const applyPlannedWrite = async (context: RecordWriteContext, patch: PlannedPatch, outcome: WriteOutcome, {pinned, targets}: ExpectedWriteState): Promise<Result<ExpectedWriteState>> => {
+	if (patch.subject === 'record') {
+		const written = await writeRecord(context, patch, outcome, pinned);
+		return written.ok ? ok({pinned: written.value, targets}) : written;
+	}
+
+	const written = await writeResource(context.session, patch, targets.get(patch.object) ?? null);
+	return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
+};
+
+const formatPatchForJournal = ({operation, changes}: PlannedPatch, {redactor}: Session): string => operation === 'patch'
+	? changes.map(change => summarizePlannedChange(change, redactor)).join('; ')
+	: operation;
+
+/** Verifies that the cluster and release records have not changed since planning, apart from our own writes. */
+const verifyBeforeWrite = async (session: Session, plan: Plan, pinned: ExpectedRecordVersions): Promise<Result<null>> => verifyPlanIsCurrent(session, {...plan, records: pinned}, writeVerificationSignal);
+
+export type WriteRunResult = {readonly outcome: WriteOutcome; readonly pinned: ExpectedRecordVersions; readonly problem: AppError | null};
+
+/**
+ * Applies a plan's writes in order, verifying the cluster and release records before each one and stopping at the first
+ * failure. It cannot be interrupted, because a half-applied plan is worse than a completed one.
+ */
+export async function * runWrites(context: RecordWriteContext, initialOutcome: WriteOutcome): AsyncGenerator<TaskUpdate<WriteOutcome>, WriteRunResult, void> {
+	const {session} = context;
+	const {plan} = initialOutcome;
+	let outcome: WriteOutcome = {...initialOutcome, phase: 'write'};
+	let state: ExpectedWriteState = {pinned: plan.records, targets: initialOutcome.targets};
+	for (const {patch, title} of plan.steps) {
+		if (patch === null) {
+			continue;
+		}
+
+		yield {kind: 'partial', value: outcome};
+		const verified = await verifyBeforeWrite(session, plan, state.pinned);
+		const started = verified.ok ? await writeJournal(session, plan, {step: `write ${patch.object}`, result: 'started', reason: formatPatchForJournal(patch, session)}) : verified;
+		const written = started.ok ? await applyPlannedWrite(context, patch, outcome, state) : started;
+		if (started.ok) {
+			await writeJournal(session, plan, {step: `write ${patch.object}`, result: written.ok ? 'done' : 'failed', reason: written.ok ? null : written.problem.code});
+		}
+
+		if (!written.ok) {
+			return {outcome, pinned: state.pinned, problem: written.problem};
+		}
+
+		state = written.value;
+		outcome = {...outcome, written: [...outcome.written, title]};
+	}
+
+	return {outcome, pinned: state.pinned, problem: null};
+}
+
+/** Compares record metadata and the cluster identity to find changes that other clients made during our writes. */
+export const findChangesDuringWrites = async (session: Session, {plan}: WriteOutcome, pinned: ExpectedRecordVersions): Promise<Result<readonly string[]>> => {
+	const identity = await session.cluster?.identity(writeVerificationSignal) ?? fail('read-only', 'Cannot verify the writes without a cluster connection.');
+	if (!identity.ok) {
+		return identity;
+	}
+
+	const currentRecords = await readCurrentRecordStates(session, plan, writeVerificationSignal);
+	return currentRecords.ok ? ok([...diffClusterIdentity(plan.cluster, identity.value), ...diffPinnedRecords(pinned, currentRecords.value)]) : currentRecords;
+};

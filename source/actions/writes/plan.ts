@@ -1,0 +1,179 @@
+import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {ManagerReference, ObjectChange, ObjectPatch, PinnedResource, PlannedChange, PropagationPolicy} from '../../kubernetes/object-patch.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
+import type {Revision} from '../../release/history/types.ts';
+import {rewriteRecord, type RecordChanges} from '../../release/record/encode.ts';
+import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
+import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {buildBasePlan, type PlanContext} from '../plan/build.ts';
+import type {Plan, PlanAction, PlannedObject, PlanStep} from '../plan/types.ts';
+import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
+
+/** Returns null if the field already has the value. Passing null as `to` removes the field. */
+export const buildFieldChange = (live: JsonValue, keys: readonly string[], to: JsonValue): ObjectChange | null => {
+	const pointer = toJsonPointer(keys);
+	const from = resolveJsonPointer(live, pointer)?.value ?? null;
+	return isJsonEqual(from, to)
+		? null
+		: {
+			path: formatFieldPath(keys),
+			pointer,
+			from,
+			to,
+		};
+};
+
+/** Returns null for a resource without a UID or resourceVersion, such as one loaded from a file. */
+export const pinResource = ({apiVersion, kind, namespace, name}: ObjectName, live: JsonValue): PinnedResource | null => {
+	const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
+	return uid === null || resourceVersion === null
+		? null
+		: {
+			apiVersion,
+			kind,
+			namespace,
+			name,
+			uid,
+			resourceVersion,
+		};
+};
+
+/** `disowned` lists the field managers to remove from `managedFieldsPointer`. */
+export const buildResourcePatch = (target: PinnedResource, changes: readonly ObjectChange[], disowned: readonly ManagerReference[] = []): ObjectPatch => ({
+	subject: 'object',
+	object: formatResourceAddress(target),
+	operation: 'patch',
+	changes,
+	target,
+	propagation: null,
+	disowned,
+	owned: [],
+});
+
+export const buildResourceDeletion = (target: PinnedResource, propagation: PropagationPolicy): ObjectPatch => ({
+	subject: 'object',
+	object: formatResourceAddress(target),
+	operation: 'delete',
+	changes: [],
+	target,
+	propagation,
+	disowned: [],
+	owned: [],
+});
+
+/**
+ * Removes fields that controllers and the API server update constantly, so that a comparison detects only real edits.
+ */
+export const stripVolatileFields = (live: JsonValue): JsonValue => {
+	if (!isMapping(live)) {
+		return live;
+	}
+
+	const {status: _, metadata = null, ...rest} = live;
+	const {resourceVersion: _version, managedFields: _entries, generation: _generation, ...kept} = isMapping(metadata) ? metadata : {};
+	return {...rest, metadata: kept};
+};
+
+export type WritePlanContext = PlanContext & {
+	/** Blocker codes that the user has acknowledged. */
+	readonly acknowledge: readonly string[];
+};
+
+/** The action-specific parts of a plan that writes directly to the Kubernetes API. */
+type PlannedWrites = {
+	readonly from: number | null;
+	readonly steps: readonly PlanStep[];
+	readonly blockers: readonly Blocker[];
+	readonly notes: readonly string[];
+	/** The planned change to each live resource. Omitted if the plan writes only release records. */
+	readonly objects?: readonly PlannedObject[];
+};
+
+/** Builds a plan that edits release records or live resources directly, without running Helm or hooks. */
+export const buildWritePlan = <A extends PlanAction>(action: A, context: WritePlanContext, {from, steps, blockers, notes, objects = []}: PlannedWrites): Plan & {readonly action: A} => ({
+	...buildBasePlan(action, context.history.release, context, {
+		reasons: blockers.map(blocker => toPlanBlocker(blocker, context.acknowledge)),
+		steps,
+		objects,
+	}),
+	from,
+	to: null,
+	hooks: [],
+	prunes: [],
+	method: null,
+	images: [],
+	policy: null,
+	notes,
+});
+
+/** Example: `Secret/NAMESPACE/NAME`. */
+export const formatRecordAddress = ({kind, namespace, name}: Pick<StoredObject, 'kind' | 'namespace' | 'name'>): string => `${kind}/${namespace ?? ''}/${name}`;
+
+export const getPatchRecordName = ({object}: Pick<RecordPatch, 'object'>): string => object.split('/').at(-1)!;
+
+const statusPath = 'info.status';
+const descriptionPath = 'info.description';
+export const labelPathPrefix = 'metadata.labels.';
+
+/** Empty if the field already has the value. */
+export const diffRecordField = (path: string, from: JsonValue, to: JsonValue): readonly PlannedChange[] => from === to ? [] : [{path, from, to}];
+
+export const buildRecordPatch = ({record}: Pick<Revision, 'record'>, changes: readonly PlannedChange[]): RecordPatch => ({
+	subject: 'record',
+	object: formatRecordAddress(record.object),
+	operation: 'patch',
+	changes,
+});
+
+/** Changes the status in the payload and the label together. */
+export const buildStatusPatch = (revision: Revision, status: 'failed' | 'deployed' | 'superseded', description: string | null): RecordPatch => {
+	const release = revision.record.decoded?.release ?? null;
+	return buildRecordPatch(revision, [
+		...diffRecordField(statusPath, release?.status ?? null, status),
+		...diffRecordField(descriptionPath, release?.description ?? null, description),
+		...diffRecordField(`${labelPathPrefix}status`, revision.record.object.labels['status'] ?? null, status),
+	]);
+};
+
+export const buildRecordDeletion = (revision: Revision): RecordPatch => ({
+	subject: 'record',
+	object: formatRecordAddress(revision.record.object),
+	operation: 'delete',
+	changes: [],
+});
+
+/** Splits a patch into payload changes and label changes. */
+export const splitRecordChanges = ({changes}: RecordPatch): RecordChanges => ({
+	body: changes.filter(({path}) => !path.startsWith(labelPathPrefix)).map(({path, to}) => ({path: path.split('.'), value: to})),
+	labels: Object.fromEntries(changes.filter(({path}) => path.startsWith(labelPathPrefix)).map(({path, to}) => [path.slice(labelPathPrefix.length), typeof to === 'string' ? to : JSON.stringify(to)])),
+});
+
+export const createRecordSizeBlocker = (name: string, bytes: number): Blocker => ({code: 'record-too-large', message: `The release record would be ${bytes} bytes, which exceeds the API server limit of 1048576.`, object: name});
+
+/** Reports release records that would exceed the API server's size limit after patching. */
+export const checkRecordSizes = (steps: readonly PlanStep[], records: readonly Revision[]): readonly Blocker[] => steps.flatMap(({patch}): Blocker[] => {
+	const target = records.find(({record}) => patch?.subject === 'record' && patch.operation === 'patch' && patch.object === formatRecordAddress(record.object));
+	const release = target?.record.decoded?.release ?? null;
+	if (patch?.subject !== 'record' || target === undefined || release === null) {
+		return [];
+	}
+
+	const rewritten = rewriteRecord({object: target.record.object, json: release.json}, splitRecordChanges(patch));
+	return rewritten.ok ? [] : [createRecordSizeBlocker(target.record.object.name, rewritten.bytes)];
+});
+
+type StepDescription = Pick<PlanStep, 'title' | 'effect'> & Partial<Pick<PlanStep, 'precondition' | 'reverse'>>;
+
+/** The default precondition and undo texts describe a write to a release record. */
+export const createWriteStep = (patch: PlannedPatch, {title, effect, ...description}: StepDescription): PlanStep => ({
+	id: 'write',
+	title,
+	command: null,
+	patch,
+	effect,
+	precondition: description.precondition ?? 'the record still has the planned UID and resourceVersion; otherwise the API server rejects the write',
+	reverse: description.reverse ?? 'helm-triage undo restores the record from the backup unless the release has changed since',
+});

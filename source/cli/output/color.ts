@@ -1,0 +1,68 @@
+import type {SafeText} from '../../shared/safe-text.ts';
+import type {LineStyle, StyledLine} from '../../shared/styled-line.ts';
+import type {Output} from './output.ts';
+
+/** A semantic color, mapped to ANSI codes only in this module. */
+export type Tone = 'plain' | 'good' | 'attention' | 'bad' | 'progress' | 'quiet' | 'strong';
+
+const ansiCodesByTone: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>> = {
+	good: ['32', '39'],
+	attention: ['33', '39'],
+	bad: ['31', '39'],
+	progress: ['36', '39'],
+	quiet: ['2', '22'],
+	strong: ['1', '22'],
+};
+
+/** Colors sanitized text. Color must never be the only carrier of meaning. */
+export const colorize = (text: SafeText, tone: Tone): SafeText => tone === 'plain' || text === ''
+	? text
+	: `\u{1B}[${ansiCodesByTone[tone][0]}m${text}\u{1B}[${ansiCodesByTone[tone][1]}m` as SafeText;
+
+/** Color requires a capable terminal, and is disabled by `--no-color` or a non-empty `NO_COLOR` (see no-color.org). */
+export const shouldUseColor = ({isTerminal, refused: isDisabled, environment}: {
+	readonly isTerminal: boolean;
+	readonly refused: boolean;
+	readonly environment: Readonly<Record<string, string | undefined>>;
+}): boolean => isTerminal && !isDisabled && (environment['NO_COLOR'] ?? '') === '' && environment['TERM'] !== 'dumb';
+
+const tonesByStatus: Readonly<Record<string, Tone>> = {
+	deployed: 'good',
+	superseded: 'quiet',
+	uninstalled: 'quiet',
+	failed: 'bad',
+	uninstalling: 'attention',
+	'pending-install': 'attention',
+	'pending-upgrade': 'attention',
+	'pending-rollback': 'attention',
+	unknown: 'attention',
+};
+
+/** A status that Helm does not define is highlighted as a warning. */
+export const getStatusTone = (status: string | null): Tone => Object.hasOwn(tonesByStatus, status ?? '') ? tonesByStatus[status ?? '']! : 'attention';
+
+/** Standard Helm statuses are never redacted. Any other value is treated as untrusted data. */
+export const sanitizeReleaseStatus = (status: string | null, {line}: Output): SafeText | null => {
+	if (status === null) {
+		return null;
+	}
+
+	return Object.hasOwn(tonesByStatus, status) ? status as SafeText : line(status);
+};
+
+// `before` and `after` avoid red and green, because neither side of a diff is good or bad.
+const tonesByLineRole: Readonly<Record<LineStyle, Tone>> = {
+	good: 'good',
+	attention: 'attention',
+	bad: 'bad',
+	quiet: 'quiet',
+	strong: 'strong',
+	before: 'progress',
+	after: 'attention',
+	plain: 'plain',
+};
+
+export const renderStyledLines = (lines: readonly StyledLine[], output: Output): readonly SafeText[] => lines.map(({text, role}) => {
+	const line = output.text(text);
+	return output.color ? colorize(line, tonesByLineRole[role]) : line;
+});

@@ -1,0 +1,133 @@
+import type {Anomaly, History, Lock, Revision} from '../../release/history/types.ts';
+import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {formatAge, formatDuration} from '../../shared/time.ts';
+import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
+import {formatDecodeErrorCell, formatReleaseReference, serializeDecodeError, serializeReleaseReference, toUtcTimestamp} from './json.ts';
+import type {Output, SafeJson} from './output.ts';
+import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
+
+/**
+ * The documented format of `history -o json`, newest revision first. Unknown values are null. `believed` has the latest
+ * and deployed revisions as Helm sees them.
+ */
+export const serializeHistory = ({release, revisions, believed, anomalies}: History, lock: Lock | null, output: Output): Readonly<Record<string, SafeJson>> => ({
+	release: serializeReleaseReference(release, output),
+	revisions: revisions.map(revision => serializeHistoryRevision(revision, output)),
+	believed: {last: believed.last, deployed: believed.deployed},
+	lock: serializeLock(lock, output),
+	anomalies: anomalies.map(({code, revisions: numbers, message}) => ({code: safeLiteral(code), revisions: [...numbers], message: output.text(message)})),
+});
+
+/** Returns null if the release is not locked. */
+export const serializeLock = (lock: Lock | null, {text}: Output): SafeJson => lock === null || lock.verdict === 'none'
+	? null
+	: {
+		revision: lock.revision,
+		verdict: safeLiteral(lock.verdict),
+		since: toUtcTimestamp(lock.since),
+		reasons: lock.reasons.map(text),
+	};
+
+const serializeHistoryRevision = (revision: Revision, output: Output): SafeJson => ({
+	revision: revision.revision,
+	status: sanitizeReleaseStatus(revision.status, output),
+	description: revision.description === null ? null : output.text(revision.description),
+	chart: formatChartWithVersion(revision) === null ? null : output.name(formatChartWithVersion(revision)!),
+	appVersion: revision.appVersion === null ? null : output.text(revision.appVersion),
+	created: toUtcTimestamp(revision.created),
+	took: revision.took,
+	writer: revision.writer === null ? null : output.text(revision.writer),
+	completed: revision.completed,
+	scar: revision.scar === null ? null : {releasedBy: revision.scar.releasedBy},
+	fault: serializeDecodeError(revision.fault, output),
+});
+
+/** Joins the chart name and version like `helm history`. Returns null if the record has neither. */
+const formatChartWithVersion = ({chart, chartVersion}: Pick<Revision, 'chart' | 'chartVersion'>): string | null => {
+	const parts = [chart, chartVersion].filter(part => part !== null);
+	return parts.length === 0 ? null : parts.join('-');
+};
+
+const unknownMarker = safeLiteral('·');
+
+const historyColumns = [
+	{title: safeLiteral('REV'), align: 'right', least: null},
+	{title: safeLiteral('STATUS'), align: 'left', least: null},
+	{title: safeLiteral('CREATED'), align: 'left', least: null},
+	{title: safeLiteral('TOOK'), align: 'right', least: null},
+	{title: safeLiteral('CHART'), align: 'left', least: 10},
+	{title: safeLiteral('APP VERSION'), align: 'left', least: 8},
+	{title: safeLiteral('WRITER'), align: 'left', least: 4},
+	{title: safeLiteral('DESCRIPTION'), align: 'left', least: 20},
+] as const;
+
+/**
+ * Formats the revision table, newest first, followed by Helm's view of the release, the lock and any inconsistencies.
+ */
+export const formatHistoryOutput = async (history: History, lock: Lock | null, {localNow: nowMs, output}: {readonly localNow: number; readonly output: Output}): Promise<SafeText> => {
+	const rows = history.revisions.map(revision => buildRevisionRow(revision, nowMs, output));
+	return joinSafeText([
+		await formatTerminalTable(historyColumns, rows, output),
+		joinSafeText([formatHelmView(history, output), ...formatLockLines(lock, output), ...history.anomalies.map(anomaly => formatAnomaly(anomaly, output))], safeLiteral('\n')),
+	], safeLiteral('\n\n'));
+};
+
+const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): readonly Cell[] => {
+	const created = toUtcTimestamp(revision.created);
+	const chart = formatChartWithVersion(revision);
+	return [
+		createTableCell(revision.revision === null ? unknownMarker : formatSafeNumber(revision.revision), 'strong'),
+		createTableCell(sanitizeReleaseStatus(revision.status, output) ?? unknownMarker, getStatusTone(revision.status)),
+		createTableCell(created === null ? unknownMarker : (output.isTerminal ? formatAge(Date.parse(created), nowMs) : created)),
+		createTableCell(formatDuration(revision.took)),
+		createTableCell(chart === null ? unknownMarker : output.line(chart)),
+		createTableCell(revision.appVersion === null ? unknownMarker : output.line(revision.appVersion)),
+		createTableCell(revision.writer === null ? unknownMarker : output.line(revision.writer)),
+		buildDescriptionCell(revision, output),
+	];
+};
+
+const buildDescriptionCell = ({fault, scar: abandoned, description}: Revision, {line}: Output): Cell => {
+	if (fault !== null) {
+		return createTableCell(safeText`unreadable: ${formatDecodeErrorCell(fault)}`, 'bad');
+	}
+
+	const text = description === null ? unknownMarker : line(description);
+	return abandoned === null ? createTableCell(text) : createTableCell(safeText`interrupted, unlocked by revision ${abandoned.releasedBy} (${text})`, 'quiet');
+};
+
+const formatHelmView = ({release, believed: {last, deployed}}: History, output: Output): SafeText => {
+	const name = formatReleaseReference(release, output);
+
+	if (last === null) {
+		return safeText`Helm cannot read any revision of ${name}.`;
+	}
+
+	return deployed === null
+		? safeText`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
+		: safeText`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`;
+};
+
+const lockVerdictLabels: Readonly<Record<Lock['verdict'], SafeText>> = {
+	held: safeLiteral('held'),
+	stale: safeLiteral('stale'),
+	'final-write-lost': safeLiteral('final write lost'),
+	'cannot-tell': safeLiteral('may be active or stale'),
+	none: safeLiteral('none'),
+};
+
+const formatLockLines = (lock: Lock | null, {text}: Output): readonly SafeText[] => {
+	if (lock === null || lock.verdict === 'none') {
+		return [];
+	}
+
+	const since = toUtcTimestamp(lock.since);
+	return [
+		since === null
+			? safeText`Locked by revision ${lock.revision}: ${lockVerdictLabels[lock.verdict]}.`
+			: safeText`Locked by revision ${lock.revision} since ${since}: ${lockVerdictLabels[lock.verdict]}.`,
+		...lock.reasons.map(reason => safeText`  ${text(reason)}`),
+	];
+};
+
+const formatAnomaly = ({code, message}: Anomaly, {text}: Output): SafeText => safeText`${safeLiteral(code)}: ${text(message)}`;

@@ -1,0 +1,169 @@
+import {defaultPolicyValues, type PolicyValues} from '../helm/options.ts';
+import type {Glob} from '../shared/glob.ts';
+
+/** The Helm operations that a policy can configure. The upgrade policy also shapes suggested commands. */
+export type PolicyOperation = 'rollback' | 'uninstall' | 'upgrade';
+
+export type PolicySettingName = keyof PolicyValues;
+
+/** Based on the flags that each command accepts in Helm 3.22.0 and 4.3.1. */
+export const settingsByOperation = {
+	rollback: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'forceConflicts'],
+	uninstall: ['timeout', 'wait', 'noHooks'],
+	upgrade: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'onFailure'],
+} as const satisfies Readonly<Record<PolicyOperation, readonly PolicySettingName[]>>;
+
+/**
+ * The source of a setting, in increasing order of precedence:
+ * - `built-in`: the default
+ * - `config`: the config file's `release` section
+ * - `policy`: a named policy
+ * - `entry`: the matching `releases` entry
+ * - `flag`: the command line
+ * Within the config file, an operation-specific setting overrides a release-wide one from any layer.
+ */
+export type PolicySource = {
+	readonly kind: 'built-in' | 'config' | 'policy' | 'entry' | 'flag';
+	/** The policy name, the 1-based entry number or the flag. Null for other sources. */
+	readonly name: string | null;
+	/** The file, 1-based line and full key (`release.rollback.timeout`). Null for defaults and flags. */
+	readonly file: string | null;
+	readonly line: number | null;
+	readonly key: string | null;
+};
+
+export type PolicySetting<T> = {readonly value: T; readonly source: PolicySource};
+
+/** The effective settings for one operation. Settings that it does not support keep their defaults and are unused. */
+export type Policy = {readonly [Name in PolicySettingName]: PolicySetting<PolicyValues[Name]>};
+
+/** The settings given on the command line. */
+export type PolicyFlags = Partial<Omit<PolicyValues, 'onFailure'>>;
+
+/**
+ * Uninstall does not wait by default: if the wait times out, Helm still deletes the release records and leaves the
+ * resources behind (verified on Helm 3 and 4).
+ */
+export const policyDefaultsByOperation: Readonly<Record<PolicyOperation, PolicyValues>> = {
+	rollback: defaultPolicyValues,
+	uninstall: {...defaultPolicyValues, wait: 'hookOnly'},
+	upgrade: defaultPolicyValues,
+};
+
+/** The flags have the same names in Helm and in this tool. */
+export const policyFlagNames: Readonly<Record<Exclude<PolicySettingName, 'onFailure'>, string>> = {
+	timeout: '--timeout',
+	wait: '--wait',
+	waitForJobs: '--wait-for-jobs',
+	noHooks: '--no-hooks',
+	historyMax: '--history-max',
+	cleanupOnFail: '--cleanup-on-fail',
+	forceConflicts: '--force-conflicts',
+};
+
+export const buildPolicy = (resolveSetting: <Name extends PolicySettingName>(name: Name) => PolicySetting<PolicyValues[Name]>): Policy => ({
+	timeout: resolveSetting('timeout'),
+	wait: resolveSetting('wait'),
+	waitForJobs: resolveSetting('waitForJobs'),
+	noHooks: resolveSetting('noHooks'),
+	historyMax: resolveSetting('historyMax'),
+	cleanupOnFail: resolveSetting('cleanupOnFail'),
+	forceConflicts: resolveSetting('forceConflicts'),
+	onFailure: resolveSetting('onFailure'),
+});
+
+export const getPolicyValues = (policy: Policy): PolicyValues => ({
+	timeout: policy.timeout.value,
+	wait: policy.wait.value,
+	waitForJobs: policy.waitForJobs.value,
+	noHooks: policy.noHooks.value,
+	historyMax: policy.historyMax.value,
+	cleanupOnFail: policy.cleanupOnFail.value,
+	forceConflicts: policy.forceConflicts.value,
+	onFailure: policy.onFailure.value,
+});
+
+/** Extracts the settings that came from flags, so that the same plan can be rebuilt. */
+export const getPolicyFlags = (policy: Policy): PolicyFlags => Object.fromEntries(Object.entries(policy).filter(([, {source}]) => source.kind === 'flag').map(([name, {value}]) => [name, value]));
+
+/** A value from the config file, with its location. */
+export type ConfiguredValue<T> = {
+	readonly value: T;
+	/** The 1-based line number. */
+	readonly line: number;
+	/** The offset in the file, for error messages. */
+	readonly at: number;
+	/** The full key, such as `policies.careful.wait.jobs`. */
+	readonly key: string;
+};
+
+/**
+ * Null means unset, which differs from 0 or `false`. `forceConflicts` is always null, because it must be chosen for
+ * each plan.
+ */
+export type PolicySection = {readonly [Name in PolicySettingName]: ConfiguredValue<PolicyValues[Name]> | null};
+
+/** Release-wide settings (`wide`) and the overrides for each operation. */
+export type PolicyTree = {
+	readonly wide: PolicySection;
+	readonly rollback: PolicySection;
+	readonly uninstall: PolicySection;
+	readonly upgrade: PolicySection;
+};
+
+/** A reusable policy that other policies can inherit and `releases` entries can select. */
+export type NamedPolicy = {
+	readonly name: string;
+	/** Parent policies, in increasing order of precedence. */
+	readonly inherits: readonly string[];
+	readonly tree: PolicyTree;
+};
+
+/** Selects the releases that an entry applies to. Null matches anything. */
+export type PolicyMatch = {readonly context: Glob | null; readonly namespace: Glob | null; readonly name: Glob | null};
+
+/** One entry of the config file's `releases` list. */
+export type PolicyEntry = {
+	/** The 1-based position in the list. */
+	readonly number: number;
+	/** The 1-based line where the entry starts. */
+	readonly line: number;
+	readonly match: PolicyMatch;
+	/** The selected named policies. Later ones override earlier ones. */
+	readonly policies: readonly string[];
+	readonly tree: PolicyTree;
+};
+
+/**
+ * All Helm settings in a config file, after validation: every referenced policy exists and inheritance has no cycles.
+ */
+export type ReleasePolicies = {
+	/** The path as the user gave it, or null without a config file. */
+	readonly file: string | null;
+	readonly defaults: PolicyTree;
+	readonly named: ReadonlyMap<string, NamedPolicy>;
+	/** In file order. The first entry that matches a release wins. */
+	readonly entries: readonly PolicyEntry[];
+};
+
+export const emptyPolicySection: PolicySection = {
+	timeout: null,
+	wait: null,
+	waitForJobs: null,
+	noHooks: null,
+	historyMax: null,
+	cleanupOnFail: null,
+	forceConflicts: null,
+	onFailure: null,
+};
+
+export const emptyPolicyTree: PolicyTree = {
+	wide: emptyPolicySection, rollback: emptyPolicySection, uninstall: emptyPolicySection, upgrade: emptyPolicySection,
+};
+
+export const emptyReleasePolicies: ReleasePolicies = {
+	file: null,
+	defaults: emptyPolicyTree,
+	named: new Map(),
+	entries: [],
+};

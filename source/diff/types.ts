@@ -1,0 +1,91 @@
+import type {ChartIdentity} from '../helm/types.ts';
+import type {ManifestDocument, ManifestError} from '../manifest/types.ts';
+import type {JsonLookupPath} from '../redact/types.ts';
+import type {ReleaseReference} from '../release/history/types.ts';
+import type {FieldPath} from '../shared/field-path.ts';
+import type {JsonValue} from '../shared/json.ts';
+
+export type DiffChangeType = 'added' | 'removed' | 'changed';
+
+export type DiffState = 'added' | 'removed' | 'differs' | 'equal';
+
+/**
+ * A field that differs between two revisions. `change` distinguishes an explicit null from a missing field. An empty
+ * path means the whole resource.
+ */
+export type DiffChange = {
+	readonly path: FieldPath;
+	readonly change: DiffChangeType;
+	readonly before: JsonValue;
+	readonly after: JsonValue;
+	/**
+	 * The path of each value in its document, which redaction needs for context. Null on a side that lacks the field.
+	 */
+	readonly locations: {readonly before: JsonLookupPath | null; readonly after: JsonLookupPath | null};
+};
+
+export type DiffParseError = ManifestError & {readonly side: 'before' | 'after'};
+
+export type ObjectDiff = {
+	/** `Deployment.apps/NAMESPACE/NAME`, or null if the document has no name or uses `generateName`. */
+	readonly address: string | null;
+	/** Whether the resource is a Helm hook. */
+	readonly hook: boolean;
+	/** The template path from the `# Source:` comment, if present. */
+	readonly source: string | null;
+	readonly state: DiffState;
+	/** Explains why the fields could not be fully compared. Null if they were. */
+	readonly why: string | null;
+	readonly changes: readonly DiffChange[];
+	readonly faults: readonly DiffParseError[];
+	readonly before: ManifestDocument | null;
+	readonly after: ManifestDocument | null;
+};
+
+export type ValuesDiff = {
+	/** True if chart defaults are included, false for user-supplied values only. */
+	readonly computed: boolean;
+	readonly before: JsonValue;
+	readonly after: JsonValue;
+	readonly changes: readonly DiffChange[];
+	/** Explains why the values were not compared key by key. Null if they were. */
+	readonly why: string | null;
+};
+
+/** A changed image or replica count. The value is null on a side that lacks the field. */
+export type DiffHighlight = {
+	readonly address: string | null;
+	readonly path: FieldPath;
+	readonly before: string | number | null;
+	readonly after: string | number | null;
+};
+
+export type DiffSummary = {
+	readonly objects: number;
+	readonly equal: number;
+	readonly differs: number;
+	readonly added: number;
+	readonly removed: number;
+	/** The number of changed fields. An added or removed resource counts as one. */
+	readonly changes: number;
+	readonly values: number;
+	readonly faulty: number;
+	/** False if the field comparison timed out. */
+	readonly complete: boolean;
+};
+
+export type RevisionDiff = {
+	/** Refers to the `after` revision. */
+	readonly release: ReleaseReference;
+	readonly before: number | null;
+	readonly after: number | null;
+	readonly chart: {readonly before: ChartIdentity; readonly after: ChartIdentity};
+	readonly values: ValuesDiff;
+	/** Ordered as in the second revision: manifest resources, then hooks, then removed resources. */
+	readonly objects: readonly ObjectDiff[];
+	readonly images: readonly DiffHighlight[];
+	readonly replicas: readonly DiffHighlight[];
+	/** Non-fatal decode errors in the two release records. */
+	readonly faults: ReadonlyArray<{readonly revision: number | null; readonly code: string; readonly message: string; readonly hint: string}>;
+	readonly summary: DiffSummary;
+};

@@ -1,0 +1,55 @@
+import {getObjectField, getStringMapField, isApiObject, isMapping, type JsonValue} from '../shared/json.ts';
+
+type DesiredObjectOptions = {
+	/** The release's name and namespace. */
+	readonly release: string;
+	readonly namespace: string;
+	/** Whether the kind is namespaced, according to API discovery. */
+	readonly namespaced: boolean;
+};
+
+/** The label that marks a resource as managed by Helm. */
+export const managedByLabel = 'app.kubernetes.io/managed-by';
+
+export const releaseNameAnnotation = 'meta.helm.sh/release-name';
+export const releaseNamespaceAnnotation = 'meta.helm.sh/release-namespace';
+
+const mergeStringMap = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({...value !== undefined && isMapping(value) && value, ...added});
+
+/**
+ * Builds the resource that Helm applies for a stored document by adding the managed-by label, the two release
+ * annotations and, for namespaced kinds, the namespace. Non-object input is returned unchanged.
+ *
+ * Ownership metadata overrides the chart on install, upgrade and rollback (`setMetadataVisitor` with force in Helm 3
+ * and 4). A namespace set by the chart is kept, except on cluster-scoped kinds, where the API server drops it. Do not
+ * pass hooks or `crds/` files: Helm adds nothing to them (verified on Helm 3.22.0 and 4.3.1).
+ */
+export const buildDesiredObject = (document: JsonValue, {release, namespace, namespaced}: DesiredObjectOptions): JsonValue => {
+	if (!isMapping(document)) {
+		return document;
+	}
+
+	const {namespace: chartNamespace = null, ...metadata} = isMapping(document['metadata'] ?? null) ? document['metadata'] as Readonly<Record<string, JsonValue>> : {};
+	return {
+		...document,
+		metadata: {
+			...metadata,
+			...namespaced && {namespace: typeof chartNamespace === 'string' && chartNamespace !== '' ? chartNamespace : namespace},
+			labels: mergeStringMap(metadata['labels'], {[managedByLabel]: 'Helm'}),
+			annotations: mergeStringMap(metadata['annotations'], {[releaseNameAnnotation]: release, [releaseNamespaceAnnotation]: namespace}),
+		},
+	};
+};
+
+/** The values of Helm's ownership label and annotations. Each is null if unset. */
+export type HelmOwnershipMetadata = {readonly managedBy: string | null; readonly release: string | null; readonly namespace: string | null};
+
+export const readHelmOwnership = (object: JsonValue): HelmOwnershipMetadata => {
+	const metadata = isApiObject(object) ? getObjectField(object, 'metadata') : {};
+	const annotations = getStringMapField(metadata, 'annotations');
+	return {
+		managedBy: getStringMapField(metadata, 'labels')[managedByLabel] ?? null,
+		release: annotations[releaseNameAnnotation] ?? null,
+		namespace: annotations[releaseNamespaceAnnotation] ?? null,
+	};
+};

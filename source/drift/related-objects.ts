@@ -1,0 +1,85 @@
+import {getApiGroup} from '../kubernetes/resource-name.ts';
+import type {Cluster, Discovery} from '../kubernetes/types.ts';
+import {isNamespaced} from '../manifest/address.ts';
+import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
+import type {ApiVersionKind} from '../session/stored-objects.ts';
+import {getObjectField, getStringField, isMapping, type JsonValue} from '../shared/json.ts';
+import {managedByLabel, readHelmOwnership} from './desired.ts';
+import type {DriftClusterContext} from './normalize/types.ts';
+
+export type DriftRelatedResources = {
+	readonly clusterContext: DriftClusterContext;
+	/** Resources that have this release's ownership metadata. */
+	readonly marked: readonly JsonValue[];
+	readonly readErrors: readonly ReadFailure[];
+};
+
+type RelatedResourceScope = {readonly cluster: Cluster; readonly discovery: Discovery | null; readonly release: string; readonly namespace: string};
+
+/** Always searched, because the release record that listed an orphaned resource may have been pruned. */
+export const commonChartKinds: readonly ApiVersionKind[] = [
+	...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'PersistentVolumeClaim'].map(kind => ({apiVersion: 'v1', kind})),
+	...['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({apiVersion: 'apps/v1', kind})),
+	...['Job', 'CronJob'].map(kind => ({apiVersion: 'batch/v1', kind})),
+	...['Role', 'RoleBinding'].map(kind => ({apiVersion: 'rbac.authorization.k8s.io/v1', kind})),
+	...['Ingress', 'NetworkPolicy'].map(kind => ({apiVersion: 'networking.k8s.io/v1', kind})),
+	{apiVersion: 'policy/v1', kind: 'PodDisruptionBudget'},
+	{apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'},
+];
+
+/** Keeps the first entry for each group and kind, so the release's own API version takes priority. */
+const deduplicateKinds = (kinds: readonly ApiVersionKind[]): readonly ApiVersionKind[] => new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
+
+/** Indexes HorizontalPodAutoscalers by their scale target. */
+export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterContext => {
+	const autoscalersByTarget = new Map(objects.filter(object => isMapping(object)).map(object => {
+		const target = getObjectField(getObjectField(object, 'spec'), 'scaleTargetRef');
+		return [`${getStringField(target, 'kind') ?? ''}/${getStringField(target, 'name') ?? ''}`, `HorizontalPodAutoscaler ${getStringField(getObjectField(object, 'metadata'), 'name') ?? ''}`] as const;
+	}));
+	return {scaledByAutoscaler: (kind, name) => autoscalersByTarget.get(`${kind}/${name}`) ?? null};
+};
+
+/**
+ * Lists the namespace's autoscalers and the release's resources of every common or previously stored kind.
+ *
+ * Cluster-scoped kinds are listed cluster-wide. Failed requests are reported with the missing permission, except for
+ * kinds that the backend does not have.
+ */
+export const readDriftRelatedResources = async ({cluster, discovery, release, namespace}: RelatedResourceScope, storedKinds: readonly ApiVersionKind[], signal: AbortSignal): Promise<DriftRelatedResources> => {
+	const served = discovery?.kinds ?? null;
+	const isServed = ({apiVersion, kind}: ApiVersionKind): boolean => served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
+	const readErrors: ReadFailure[] = [];
+	const list = async ({apiVersion, kind}: ApiVersionKind, labelSelector: string | null): Promise<readonly JsonValue[]> => {
+		const found = await cluster.list({
+			apiVersion,
+			kind,
+			namespace: isNamespaced(apiVersion, kind, served) ? namespace : null,
+			labelSelector,
+			fieldSelector: null,
+			limit: null,
+		}, signal);
+		if (found.ok) {
+			return found.value;
+		}
+
+		if (found.problem.code !== 'not-found') {
+			readErrors.push(toVerbatimReadFailure(kind, `list ${kind}`, found.problem));
+		}
+
+		return [];
+	};
+
+	const kinds = deduplicateKinds([...storedKinds, ...commonChartKinds].filter(kind => isServed(kind)));
+	const [autoscalers, ...helmManaged] = await Promise.all([
+		list({apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'}, null),
+		...kinds.map(async kind => list(kind, `${managedByLabel}=Helm`)),
+	]);
+	return {
+		clusterContext: indexAutoscalers(autoscalers ?? []),
+		marked: helmManaged.flat().filter(object => {
+			const ownership = readHelmOwnership(object);
+			return ownership.release === release && ownership.namespace === namespace;
+		}),
+		readErrors,
+	};
+};

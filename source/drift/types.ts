@@ -1,0 +1,146 @@
+import type {Health} from '../health/types.ts';
+import type {ManifestDocument} from '../manifest/types.ts';
+import type {ReleaseReference} from '../release/history/types.ts';
+import type {FieldPath} from '../shared/field-path.ts';
+import type {JsonValue} from '../shared/json.ts';
+
+/** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
+export type DriftChangeType = 'changed' | 'missing' | 'extra';
+
+/**
+ * How a live resource compares with the stored manifest.
+ *
+ * - `foreign`: owned by another release, or created manually without ownership metadata.
+ * - `unlisted`: has this release's ownership metadata but is not in the manifest.
+ * - `unknown`: could not be read.
+ */
+export type DriftState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted' | 'unknown';
+
+export type ApplyOutcomeStatus = 'restored' | 'survives' | 'fails' | 'unknown';
+
+/** The predicted effect of an upgrade or rollback on a difference, with a one-sentence reason. */
+export type ApplyOutcome = {readonly outcome: ApplyOutcomeStatus; readonly reason: string};
+
+/** The field manager responsible for a live value. A property is null if `managedFields` does not provide it. */
+export type FieldOwner = {
+	readonly manager: string | null;
+	readonly operation: string | null;
+	readonly subresource: string | null;
+	/** The RFC 3339 timestamp reported by the API server. */
+	readonly time: string | null;
+	/** A display label such as `kubectl edit`, or null for an unrecognized field manager. */
+	readonly label: string | null;
+};
+
+/** A field whose stored and live values differ. The value is null on a side that lacks the field. */
+export type FieldDifference = {
+	readonly path: FieldPath;
+	readonly change: DriftChangeType;
+	readonly stored: JsonValue;
+	readonly live: JsonValue;
+};
+
+/** A difference that is not drift. `code` identifies the normalizer that matched it. */
+export type IgnoredDifference = FieldDifference & {readonly code: string; readonly reason: string};
+
+/** A live-only field added by another field manager. It is reported but does not count as drift. */
+export type ExtraField = {readonly path: FieldPath; readonly live: JsonValue; readonly blame: FieldOwner | null};
+
+/** A drifted field with its owner and the predicted effect of the next upgrade or rollback. */
+export type DriftChange = FieldDifference & {
+	readonly blame: FieldOwner | null;
+	readonly next: {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
+};
+
+/** A risk that is not drift, such as `duplicate-env`. */
+export type DriftWarning = {readonly code: string; readonly message: string};
+
+/** The comparison result for a resource that is in the manifest or has the release's ownership metadata. */
+export type ObjectDrift = {
+	/** `Deployment.apps/NAMESPACE/NAME`. */
+	readonly address: string;
+	/** Taken from the manifest, or from the live resource if it is unlisted. */
+	readonly apiVersion: string;
+	readonly kind: string;
+	/** Null for a cluster-scoped resource. */
+	readonly namespace: string | null;
+	readonly name: string;
+	readonly state: DriftState;
+	/** Explains the state. Null for `equal` and `differs`. */
+	readonly why: string | null;
+	readonly changes: readonly DriftChange[];
+	readonly folded: readonly IgnoredDifference[];
+	readonly extras: readonly ExtraField[];
+	readonly warnings: readonly DriftWarning[];
+	/** Can differ from the report's method, for example if a webhook rejects the dry run for this resource. */
+	readonly method: 'local' | 'server';
+	readonly health: Health | null;
+	/** The stored document, or null for an unlisted resource. */
+	readonly document: ManifestDocument | null;
+	/** The complete live resource, or null if it is missing or unreadable. */
+	readonly live: JsonValue;
+};
+
+/** Resource counts by state, and totals of drifted (`changes`), ignored (`folded`) and extra fields. */
+export type DriftSummary = {
+	readonly objects: number;
+	readonly equal: number;
+	readonly differs: number;
+	readonly missing: number;
+	readonly foreign: number;
+	readonly unlisted: number;
+	readonly unknown: number;
+	readonly changes: number;
+	readonly folded: number;
+	readonly extras: number;
+};
+
+/** The effect of one ignore rule. `folded` counts the differences it ignored; if there are none, `idle` says why. */
+export type IgnoreRuleUsage = {
+	/** The rule's position in the list, starting at 1. */
+	readonly number: number;
+	readonly line: number;
+	readonly paths: readonly string[];
+	readonly reason: string | null;
+	/** The number of resources in this release that the rule targets. */
+	readonly objects: number;
+	readonly folded: number;
+	readonly idle: 'no-object' | 'no-field' | 'no-difference' | null;
+};
+
+/** The result of comparing a release's stored manifest with the cluster. */
+export type DriftReport = {
+	readonly release: ReleaseReference;
+	readonly method: 'local' | 'server';
+	readonly objects: readonly ObjectDrift[];
+	readonly summary: DriftSummary;
+	/** The config file that the ignore rules came from, or null if there is none. */
+	readonly rulesFile: string | null;
+	readonly rules: readonly IgnoreRuleUsage[];
+	/** What could not be read, with the missing RBAC permission if that was the cause. */
+	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
+};
+
+/**
+ * The structural category of a difference, before normalization.
+ *
+ * - `stored`: a stored value was changed or removed.
+ * - `added`: a live-only field.
+ * - `piece`: a live-only field inside an atomic value.
+ * - `counted`: a live-only item that counts as drift, because the list is atomic or the merge key is a duplicate.
+ * - `order`: the same items were reordered in a list whose order does not matter.
+ */
+export type DifferenceCategory = 'stored' | 'added' | 'piece' | 'counted' | 'order';
+
+/** A difference together with its parent values on both sides. */
+export type Difference = {
+	readonly change: FieldDifference;
+	readonly storedParent: JsonValue;
+	readonly liveParent: JsonValue;
+	/** The path with every list item replaced by `[]`. */
+	readonly shape: readonly string[];
+	readonly relation: DifferenceCategory;
+};
+
+/** A merge key that occurs more than once in a list. */
+export type DuplicateListItem = {readonly path: FieldDifference['path']; readonly name: string};

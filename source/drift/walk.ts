@@ -1,0 +1,265 @@
+import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
+import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {findFieldOwner} from './managed-fields/managers.ts';
+import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
+import {matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type ListItemMatch, type ListMatchResult} from './match-items.ts';
+import {getListType, isAtomicMap, isOrderedList, isUnorderedList, type InferredListTypes} from './merge-keys.ts';
+import {isOwnedAtomically, ownsFieldOrDescendant} from './predict/conflicts.ts';
+import {defaultedFieldNames} from './schema/defaults.ts';
+import {findGoType, findSchemaNode} from './schema/lookup.ts';
+import type {Difference, DifferenceCategory, DuplicateListItem, ExtraField, FieldOwner} from './types.ts';
+
+export type ExtraFieldContext = {
+	readonly group: string;
+	readonly kind: string;
+	readonly desired: JsonValue;
+	readonly managers: readonly ManagedFieldsEntry[];
+	readonly releaseManager: string | null;
+};
+
+/**
+ * `change` means drift. `left` marks a field with an API default that an earlier revision set and that client-side
+ * apply leaves behind.
+ */
+type ExtraFieldVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
+
+const defaultedFields: ReadonlySet<string> = new Set(defaultedFieldNames);
+
+const hasApiDefault = ({group, kind}: ExtraFieldContext, shape: readonly string[]): boolean => {
+	const schemaNode = findSchemaNode(group, kind, shape);
+	return schemaNode?.part === 'field' && defaultedFields.has(`${schemaNode.type}.${schemaNode.field}`);
+};
+
+const dataFieldNames = ['data', 'binaryData', 'stringData'];
+
+/** Whether a top-level field contains ConfigMap or Secret data. */
+const isDataField = (group: string, kind: string, name: string): boolean => group === '' && (kind === 'ConfigMap' || kind === 'Secret') && dataFieldNames.includes(name);
+
+/** Whether the chart leaves the data empty, typically for a controller to populate. */
+const hasEmptyData = (desired: JsonValue): boolean => dataFieldNames.every(name => {
+	const data = lookupField(desired, [name])?.value ?? null;
+	return !isMapping(data) || Object.keys(data).length === 0;
+});
+
+const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | null): boolean => blame !== null && blame.manager !== null && blame.manager !== releaseManager && !blame.manager.startsWith('kubectl');
+
+/**
+ * Decides whether a live-only field is drift, and finds its owner if it is not.
+ *
+ * These are drift:
+ * - ConfigMap and Secret keys, unless the chart has no data and a controller populated it.
+ * - Fields inside an atomic value, such as a selector or an RBAC rule.
+ * - Fields owned only by the release's field manager that are no longer in the manifest.
+ *
+ * Fields with another owner or no owner are not drift. Neither are possible defaults: fields in an atomic list that the
+ * release wrote, and custom resource fields that it wrote client-side, because the writer also becomes the owner of CRD
+ * defaults (verified on Kubernetes 1.37.2).
+ */
+export const classifyExtraField = ({change: {path, live}, shape, relation: category}: Difference, context: ExtraFieldContext): ExtraFieldVerdict => {
+	const {group, kind, desired, managers, releaseManager} = context;
+	const blame = findFieldOwner(managers, path, releaseManager);
+	const toExtra = (owner: FieldOwner | null, isLeftBehind = false): ExtraFieldVerdict => ({as: 'extra', extra: {path, live, blame: owner}, left: isLeftBehind});
+	// Data keys are never defaulted, so someone must have added this one.
+	if (shape.length === 2 && isDataField(group, kind, shape[0]!)) {
+		return hasEmptyData(desired) && isOwnedByController(blame, releaseManager) ? toExtra(blame) : {as: 'change'};
+	}
+
+	const hasSchema = findGoType(group, kind) !== null || shape[0] === 'metadata';
+	if (category === 'piece') {
+		return hasSchema ? {as: 'change'} : toExtra(blame?.manager === releaseManager ? null : blame);
+	}
+
+	const owners = managers.filter(entry => entry.subresource !== 'status' && ownsFieldOrDescendant(entry, path));
+	const isOwnedByRelease = releaseManager !== null && owners.length > 0 && owners.every(({manager}) => manager === releaseManager);
+	if (!isOwnedByRelease || isOwnedAtomically(managers, path.slice(0, -1))) {
+		return toExtra(isOwnedByRelease || owners.length === 0 ? null : blame);
+	}
+
+	const mayBeDefault = !hasSchema && owners.every(({operation}) => operation === 'Update');
+	return mayBeDefault || hasApiDefault(context, shape) ? toExtra(blame, !mayBeDefault) : {as: 'change'};
+};
+
+/** Matches references such as `$(HOST):80`, but not the escaped form `$$(HOST)`. */
+const referencesEnvVariable = (item: JsonValue): boolean => {
+	const value = isMapping(item) ? item['value'] ?? null : null;
+	return typeof value === 'string' && /(?:^|[^$])(?:\$\$)*\$\([\w\-.]+\)/v.test(value);
+};
+
+/**
+ * Order matters for init containers, and for environment variables that reference each other, because a variable can
+ * only use those defined before it.
+ */
+const isOrderSignificant = (group: string, kind: string, shape: readonly string[], stored: readonly JsonValue[]): boolean =>
+	isOrderedList(group, kind, shape) || (shape.at(-1) === 'env' && stored.some(item => referencesEnvVariable(item)));
+
+/** The information needed to look up a resource's list and map types. */
+export type SchemaContext = {readonly group: string; readonly kind: string; readonly proven: InferredListTypes};
+
+type WalkPosition = {
+	readonly path: FieldPath;
+	readonly shape: readonly string[];
+	/** Whether this position is inside an atomic value. */
+	readonly within: boolean;
+};
+
+const identityFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace', 'metadata.generateName']);
+const serverManagedFields: ReadonlySet<string> = new Set([
+	'status',
+	'metadata.creationTimestamp',
+	'metadata.deletionGracePeriodSeconds',
+	'metadata.deletionTimestamp',
+	'metadata.generation',
+	'metadata.managedFields',
+	'metadata.resourceVersion',
+	'metadata.selfLink',
+	'metadata.uid',
+]);
+
+/** Treats an explicit null like a missing key, as the API server does. */
+const getOwnValue = (mapping: Mapping, key: string): JsonValue => Object.hasOwn(mapping, key) ? mapping[key]! : null;
+
+const createDifference = (position: WalkPosition, [stored, live]: readonly [JsonValue, JsonValue], [storedParent, liveParent]: readonly [JsonValue, JsonValue], category: DifferenceCategory): Difference => ({
+	change: {
+		path: position.path,
+		change: stored === null ? 'extra' : (live === null ? 'missing' : 'changed'),
+		stored,
+		live,
+	},
+	storedParent,
+	liveParent,
+	shape: position.shape,
+	relation: category,
+});
+
+export const createDifferenceWalker = ({group, kind, proven: inferredLists}: SchemaContext) => {
+	const duplicates: DuplicateListItem[] = [];
+	const hasSchema = findGoType(group, kind) !== null;
+
+	/**
+	 * Whether a stored null resets a scalar to its default. Custom resources are excluded: their defaults are unknown.
+	 */
+	const isResetToDefault = (shape: readonly string[], liveValue: JsonValue): boolean => !isMapping(liveValue) && !isList(liveValue) && (hasSchema || shape[0] === 'metadata');
+
+	/** Labels, annotations and data are compared key by key, even if one side lacks the whole map. */
+	const isComparedPerKey = (shape: readonly string[]): boolean => shape.length === 2
+		? shape[0] === 'metadata' && (shape[1] === 'labels' || shape[1] === 'annotations')
+		: shape.length === 1 && isDataField(group, kind, shape[0]!);
+
+	/** Skips identity fields, fields missing on both sides, and fields that only the API server writes. */
+	const shouldSkip = (dottedPath: string, storedValue: JsonValue, liveValue: JsonValue, isNull: boolean): boolean => identityFields.has(dottedPath) || (storedValue === null && (liveValue === null || (serverManagedFields.has(dottedPath) && !isNull)));
+
+	const descend = (position: WalkPosition, key: string): WalkPosition => ({...position, path: [...position.path, key], shape: [...position.shape, key]});
+
+	function * walkValues(stored: JsonValue, live: JsonValue, position: WalkPosition, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
+		if (isMapping(stored) && isMapping(live)) {
+			yield * walkMaps(stored, live, {...position, within: position.within || isAtomicMap(group, kind, position.shape)});
+		} else if (isList(stored) && isList(live)) {
+			yield * walkLists(stored, live, position, parents);
+		} else if (!isJsonEqual(stored, live)) {
+			yield createDifference(position, [stored, live], parents, 'stored');
+		}
+	}
+
+	function * walkMaps(stored: Mapping, live: Mapping, position: WalkPosition): Generator<Difference> {
+		for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
+			const child = descend(position, key);
+			const [storedValue, liveValue] = [getOwnValue(stored, key), getOwnValue(live, key)];
+			const [storedMap, liveMap] = [storedValue ?? {}, liveValue ?? {}];
+			const dottedPath = position.path.length < 2 ? child.shape.join('.') : '';
+			const isNull = storedValue === null && Object.hasOwn(stored, key);
+			if (shouldSkip(dottedPath, storedValue, liveValue, isNull)) {
+				continue;
+			}
+
+			if (storedValue !== null && liveValue !== null) {
+				yield * walkValues(storedValue, liveValue, child, [stored, live]);
+			} else if (isNull && isResetToDefault(child.shape, liveValue)) {
+				const base = createDifference(child, [storedValue, liveValue], [stored, live], 'stored');
+				yield {...base, change: {...base.change, change: 'changed'}};
+			} else if (isComparedPerKey(child.shape) && isMapping(storedMap) && isMapping(liveMap)) {
+				yield * walkMaps(storedMap, liveMap, child);
+			} else {
+				yield createDifference(child, [storedValue, liveValue], [stored, live], storedValue === null ? (position.within ? 'piece' : 'added') : 'stored');
+			}
+		}
+	}
+
+	const matchListItems = (stored: readonly JsonValue[], live: readonly JsonValue[], {path, shape}: WalkPosition): ListMatchResult & {readonly onePiece: boolean} => {
+		const listType = getListType(group, kind, shape, inferredLists);
+		const matches = listType.by === 'keys' ? matchByKeys(stored, live, listType.keys) : (listType.by === 'value' ? matchByValue(stored, live) : null);
+		if (matches === null) {
+			return {...(isUnorderedList(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ?? matchByPosition(stored, live), onePiece: true};
+		}
+
+		duplicates.push(...matches.duplicates.map(name => ({path, name})));
+		return {...matches, onePiece: false};
+	};
+
+	function * walkLists(stored: readonly JsonValue[], live: readonly JsonValue[], position: WalkPosition, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
+		const {matches, moved: reordered, onePiece: isAtomic} = matchListItems(stored, live, position);
+		if (isAtomic && (stored.length === 0) !== (live.length === 0)) {
+			yield createDifference(position, [stored, live], parents, 'stored');
+			return;
+		}
+
+		const added: DifferenceCategory = position.within ? 'piece' : 'added';
+		const categorize = ({duplicate}: ListItemMatch): DifferenceCategory => isAtomic || duplicate ? 'counted' : added;
+		for (const match of matches) {
+			const child: WalkPosition = {path: [...position.path, match.segment], shape: [...position.shape, '[]'], within: position.within || isAtomic};
+			const [storedValue, liveValue] = [match.stored === null ? null : stored[match.stored]!, match.live === null ? null : live[match.live]!];
+			if (match.stored === null || match.live === null) {
+				yield createDifference(child, [storedValue, liveValue], [stored, live], match.stored === null ? categorize(match) : 'stored');
+			} else {
+				yield * walkValues(storedValue, liveValue, child, [stored, live]);
+			}
+		}
+
+		if (reordered) {
+			yield createDifference(position, [stored, live], parents, isOrderSignificant(group, kind, position.shape, stored) ? 'stored' : 'order');
+		}
+	}
+
+	return {
+		/** The duplicate list items found so far. */
+		duplicates: duplicates as readonly DuplicateListItem[],
+		/**
+		 * Yields the raw differences between a stored and a live resource in manifest order.
+		 *
+		 * Maps are compared by key, and lists by merge keys, value or index. Null counts as omitted, except that a
+		 * stored null for a scalar means its default. A subtree missing on one side is a single difference, except for
+		 * labels, annotations and data.
+		 */
+		* walk(stored: JsonValue, live: JsonValue): Generator<Difference> {
+			yield * walkValues(stored, live, {path: [], shape: [], within: false}, [null, null]);
+		},
+	};
+};
+
+export type LeafField = {readonly path: FieldPath; readonly value: JsonValue};
+
+const listItemSegments = (list: readonly JsonValue[], shape: readonly string[], {group, kind, proven: inferredLists}: SchemaContext): ReadonlyArray<readonly [FieldPathSegment, JsonValue]> => {
+	const listType = getListType(group, kind, shape, inferredLists);
+	const matches = listType.by === 'keys' ? matchByKeys(list, [], listType.keys) : (listType.by === 'value' ? matchByValue(list, []) : null);
+	return (matches ?? matchByPosition(list, [])).matches.map(({segment, stored}) => [segment, list[stored!]!] as const);
+};
+
+/** Yields scalars and empty collections in document order. Paths identify list items by merge keys where possible. */
+export function * walkLeafFields(value: JsonValue, schemaContext: SchemaContext, path: FieldPath = [], shape: readonly string[] = []): Generator<LeafField> {
+	if (isMapping(value)) {
+		let isEmpty = true;
+		for (const [key, inner] of Object.entries(value)) {
+			isEmpty = false;
+			yield * walkLeafFields(inner, schemaContext, [...path, key], [...shape, key]);
+		}
+
+		if (isEmpty) {
+			yield {path, value};
+		}
+	} else if (isList(value) && value.length > 0) {
+		for (const [segment, inner] of listItemSegments(value, shape, schemaContext)) {
+			yield * walkLeafFields(inner, schemaContext, [...path, segment], [...shape, '[]']);
+		}
+	} else {
+		yield {path, value};
+	}
+}

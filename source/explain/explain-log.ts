@@ -1,0 +1,230 @@
+import {classifyMessage, type LogError} from './classify.ts';
+import {cleanLog, countLogLines} from './clean.ts';
+import {contextKindByLiteralIndex, scanKnownLiterals} from './patterns/registry.ts';
+import {createLogContextTracker, type LogContextTracker} from './release-context.ts';
+import {createSegmentBuffer, type LiteralMatch, type LogPosition, type SegmentBuffer} from './scan.ts';
+import type {ExplainFinding, ExtractedNames, RuleId} from './types.ts';
+import {buildCandidateMessages, type LogMessage} from './unwrap.ts';
+
+/** One possible reconstruction of a wrapped message, and the errors recognized in it. */
+type MessageInterpretation = {readonly message: LogMessage; readonly faults: readonly LogError[]};
+
+const listExtractedNames = ({release, namespace, object, path, manager}: LogError): readonly string[] => [release, namespace, object, path, manager].filter(name => name !== null);
+
+/** Ranks by how close the error is to the root cause, then by the number of extracted names, then by their length. */
+const scoreInterpretation = ({faults: errors, message: {isLikely}}: MessageInterpretation): number => Math.max(0, ...errors.map(error => {
+	const names = listExtractedNames(error);
+	return (error.fragment.depth * 10) + names.length + (isLikely ? names.join('').length / 10_000 : 0);
+}));
+
+/** On a tie, the earlier and simpler interpretation wins. */
+const pickBestInterpretation = (interpretations: readonly MessageInterpretation[]): MessageInterpretation | null => {
+	let best: MessageInterpretation | null = null;
+	for (const interpretation of interpretations) {
+		if (scoreInterpretation(interpretation) > (best === null ? 0 : scoreInterpretation(best))) {
+			best = interpretation;
+		}
+	}
+
+	return best;
+};
+
+/** A finding with the extra fields needed for merging and sorting. */
+type DraftFinding = ExplainFinding & {readonly isWeak: boolean; readonly piece: number};
+
+const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] as const satisfies ReadonlyArray<keyof ExtractedNames>;
+
+/** Removes the random suffix that changes when a controller recreates a pod. */
+const stripPodSuffix = (object: string | null): string | null => object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/v, '') : object;
+
+/** Two findings are duplicates if they have the same rule and none of their known names conflict. */
+const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean => a.row === b.row && extractedNameKeys.every(name => a[name] === null || b[name] === null || a[name] === b[name] || (name === 'object' && stripPodSuffix(a.object) === stripPodSuffix(b.object)));
+
+const combineFindings = (first: DraftFinding, second: DraftFinding): DraftFinding => {
+	const [better, other] = first.isWeak && !second.isWeak ? [second, first] : [first, second];
+	return {
+		...better,
+		...Object.fromEntries(extractedNameKeys.map(name => [name, better[name] ?? other[name]])),
+		alternatives: better.alternatives,
+		confidence: [first, second].some(({confidence, isWeak}) => confidence === 'certain' && !isWeak) ? 'certain' : better.confidence,
+	};
+};
+
+const deduplicateFindings = (drafts: readonly DraftFinding[]): readonly DraftFinding[] => {
+	const merged: DraftFinding[] = [];
+	for (const draft of drafts) {
+		const index = merged.findIndex(other => isDuplicateFinding(other, draft));
+		if (index === -1) {
+			merged.push(draft);
+		} else {
+			merged[index] = combineFindings(merged[index]!, draft);
+		}
+	}
+
+	return merged;
+};
+
+/** Rules for timeouts, whose cause lies elsewhere. */
+const symptomRules: ReadonlySet<RuleId> = new Set(['wait-timed-out']);
+
+/**
+ * Weak findings also appear in successful runs, so they are kept only if nothing else was found. A single weak finding
+ * can still supply the resource for a timeout that names none.
+ */
+const dropWeakFindings = (drafts: readonly DraftFinding[]): readonly DraftFinding[] => {
+	const strong = drafts.filter(({isWeak}) => !isWeak);
+	const weak = deduplicateFindings(drafts.filter(({isWeak}) => isWeak));
+	const [only] = weak;
+	if (strong.length === 0) {
+		return weak;
+	}
+
+	return weak.length === 1 && only !== undefined
+		? strong.map(draft => draft.row === only.row && draft.object === null ? combineFindings(draft, only) : draft)
+		: strong;
+};
+
+/**
+ * Merges duplicate findings, keeping the first line number. Causes come first in log order, then symptoms.
+ * `lastSuccessIndex` is the last log segment that reports success, if any. Weak findings before it are dropped.
+ */
+const mergeFindings = (drafts: readonly DraftFinding[], lastSuccessIndex: number | null): readonly ExplainFinding[] => {
+	const relevant = drafts.filter(({isWeak, piece: segmentIndex}) => !isWeak || lastSuccessIndex === null || segmentIndex > lastSuccessIndex);
+	return [...deduplicateFindings(dropWeakFindings(relevant))]
+		.toSorted((a, b) => symptomRules.has(a.row) === symptomRules.has(b.row) ? a.line - b.line : Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)))
+		.map(({isWeak: _, piece: __, ...finding}) => finding);
+};
+
+/** Analysis stops at this limit. A log with more distinct errors is unlikely to come from a deployment. */
+const maxDistinctErrors = 2000;
+
+/**
+ * Bounds the run time: once this many characters have been unwrapped, the remaining lines are analyzed individually.
+ */
+const maxUnwrappedCharacters = 10_000_000;
+
+/** Logs are repetitive, so results are cached by message text. */
+const messageCacheSize = 5000;
+
+const matchesPerYield = 20;
+
+const maxFindingTextLength = 4000;
+
+const isPositionBefore = (a: LogPosition, b: LogPosition): boolean => a.piece < b.piece || (a.piece === b.piece && a.column < b.column);
+
+/** Removes an unmatched trailing quote left by a truncated entry, and limits the length. */
+const trimFindingText = (text: string): string => {
+	const end = text.trim().replace(/"[\s,\]\}]{0,20}$/v, match => (text.match(/"/gv)?.length ?? 0) % 2 === 1 ? '' : match);
+	return end.length > maxFindingTextLength ? `${end.slice(0, maxFindingTextLength)}…` : end;
+};
+
+const buildDraftFindings = ({message, faults: errors}: MessageInterpretation, segments: SegmentBuffer, tracker: LogContextTracker): readonly DraftFinding[] => {
+	const releaseHint = tracker.aboutAt(segments, message);
+	const text = trimFindingText(message.text);
+	return errors.map(error => {
+		const {release, namespace, object, path, manager, fragment, scope} = tracker.complete(error, releaseHint);
+		const segmentIndex = message.pieceAt(scope);
+		return {
+			row: fragment.row,
+			confidence: fragment.confidence,
+			alternatives: fragment.alternatives,
+			release, namespace, object, path, manager, text,
+			line: segments.at(segmentIndex)!.line,
+			isWeak: fragment.isWeak,
+			piece: segmentIndex,
+		};
+	});
+};
+
+const createCachedClassifier = (): ((text: string) => readonly LogError[]) => {
+	const cache = new Map<string, readonly LogError[]>();
+	return text => {
+		const errors = cache.get(text) ?? classifyMessage(text);
+		if (cache.size >= messageCacheSize) {
+			cache.clear();
+		}
+
+		cache.set(text, errors);
+		return errors;
+	};
+};
+
+/** `isWhole` is false if analysis stopped early because the log has too many distinct errors. */
+export type ExplainedLog = {readonly findings: readonly ExplainFinding[]; readonly isWhole: boolean; readonly lines: number};
+
+/**
+ * Incremental version of `explainLog`. A long log takes seconds, so this lets the caller do other work in between.
+ * @yields The number of the last line read.
+ */
+export function * explainLogIncrementally(log: string): Generator<number, ExplainedLog> {
+	const segments = createSegmentBuffer(cleanLog(log));
+	const tracker = createLogContextTracker();
+	const classify = createCachedClassifier();
+	const drafts = new Map<string, DraftFinding>();
+	let minSegmentIndex = 0;
+	let unwrappedCharacters = 0;
+	let matchCount = 0;
+	let analyzedUpTo: LogPosition = {piece: -1, column: 0};
+
+	/**
+	 * Keeps the first occurrence of each error. Messages that healthy runs also print are recorded again after each
+	 * success.
+	 */
+	const recordFindings = (found: MessageInterpretation): void => {
+		for (const draft of buildDraftFindings(found, segments, tracker)) {
+			const {row: rule, release, namespace, object, path, manager, isWeak} = draft;
+			const key = JSON.stringify([rule, release, namespace, object, path, manager, isWeak, isWeak ? tracker.succeeded() : null]);
+			if (!drafts.has(key) && drafts.size < maxDistinctErrors) {
+				drafts.set(key, draft);
+			}
+		}
+	};
+
+	const analyzeMatch = (hit: LiteralMatch): void => {
+		if (isPositionBefore(hit.from, analyzedUpTo)) {
+			return;
+		}
+
+		const messages = buildCandidateMessages(segments, hit, {floor: Math.min(minSegmentIndex, hit.from.piece), spansWrappedLines: unwrappedCharacters < maxUnwrappedCharacters});
+		unwrappedCharacters += messages.slice(1).reduce((sum, {text}) => sum + text.length, 0);
+		const interpretations = messages.map(message => ({message, faults: classify(message.text)}));
+		const found = pickBestInterpretation(interpretations);
+		analyzedUpTo = (found ?? interpretations[0]!).message.end;
+		if (found === null) {
+			return;
+		}
+
+		minSegmentIndex = found.message.last + 1;
+		recordFindings(found);
+	};
+
+	for (const hit of scanKnownLiterals(segments.texts())) {
+		matchCount++;
+		if (hit === null || matchCount % matchesPerYield === 0) {
+			yield segments.line();
+		}
+
+		if (hit !== null && contextKindByLiteralIndex[hit.literal] !== null) {
+			tracker.learn(segments, hit);
+		} else if (hit !== null && drafts.size < maxDistinctErrors) {
+			analyzeMatch(hit);
+		}
+	}
+
+	return {findings: mergeFindings(drafts.values().toArray(), tracker.succeeded()), isWhole: drafts.size < maxDistinctErrors, lines: countLogLines(log)};
+}
+
+/**
+ * Finds Helm release errors in output from Helm, CI runners, Terraform, Argo CD, Flux or the API server.
+ * Needs no cluster. Repeated errors become one finding, and causes are listed before their consequences. Time and
+ * memory depend only on the size of the log.
+ */
+export const explainLog = (log: string): readonly ExplainFinding[] => {
+	const steps = explainLogIncrementally(log);
+	for (;;) {
+		const step = steps.next();
+		if (step.done === true) {
+			return step.value.findings;
+		}
+	}
+};

@@ -1,0 +1,181 @@
+import {isValidReleaseName} from '../helm/command.ts';
+import {formatFieldPath, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
+import type {JsonValue} from '../shared/json.ts';
+import type {ReleaseHint} from './types.ts';
+
+/** Keys of these maps can contain dots, so the rest of the path is a single key. */
+const dottedKeyMaps: ReadonlySet<string> = new Set(['annotations', 'labels', 'matchLabels', 'nodeSelector', 'data', 'binaryData', 'stringData', 'limits', 'requests']);
+
+const fieldNamePattern = /\.?([^.\[\]]{1,300})/vy;
+const listIndexPattern = /\[(\d{1,9})\]/vy;
+const listKeysPattern = /\[((?:[\w\-.]{1,100}=(?:"(?:[^"\\]|\\.){0,300}"|[^,\]]{0,300}),?){1,8})\]/vy;
+const bracketedKeyPattern = /\[("(?:[^"\\]|\\.){0,300}"|[^\[\]]{1,300})\]/vy;
+
+const stripDoubleQuotes = (text: string): string => text.startsWith('"') && text.endsWith('"') && text.length > 1 ? text.slice(1, -1) : text;
+
+const parseListKeyValue = (text: string): JsonValue => /^-?\d{1,15}$/v.test(text) ? Number(text) : stripDoubleQuotes(text);
+
+const parseListKeys = (selector: string): ReadonlyArray<readonly [string, JsonValue]> => selector.matchAll(/([\w\-.]{1,100})=("(?:[^"\\]|\\.){0,300}"|[^,]{0,300})/gv).map(match => [match[1]!, parseListKeyValue(match[2]!)] as const).toArray();
+
+const execAtOffset = (pattern: RegExp, text: string, offset: number): RegExpExecArray | null => {
+	pattern.lastIndex = offset;
+	return pattern.exec(text);
+};
+
+/**
+ * Parses a field path as printed by the API server, `managedFields` or Helm:
+ * `.spec.template.spec.containers[name="api"].image`, `spec.ports[0].nodePort`,
+ * `.metadata.annotations.example.com/key`. Returns null if it is invalid.
+ */
+const parseErrorFieldPath = (rawPath: string): FieldPath | null => {
+	const text = rawPath.replace(/^\./v, '');
+	const path: FieldPathSegment[] = [];
+	for (let offset = 0; offset < text.length;) {
+		const last = path.at(-1);
+		if (typeof last === 'string' && dottedKeyMaps.has(last) && text[offset] === '.' && path.length > 0) {
+			path.push(text.slice(offset + 1));
+			break;
+		}
+
+		const [index, keys, key, fieldName] = [execAtOffset(listIndexPattern, text, offset), execAtOffset(listKeysPattern, text, offset), execAtOffset(bracketedKeyPattern, text, offset), execAtOffset(fieldNamePattern, text, offset)];
+		if (index !== null) {
+			path.push(Number(index[1]));
+			offset = listIndexPattern.lastIndex;
+		} else if (keys !== null) {
+			path.push({keys: parseListKeys(keys[1]!)});
+			offset = listKeysPattern.lastIndex;
+		} else if (key !== null) {
+			path.push(stripDoubleQuotes(key[1]!));
+			offset = bracketedKeyPattern.lastIndex;
+		} else if (fieldName === null) {
+			return null;
+		} else {
+			path.push(fieldName[1]!);
+			offset = fieldNamePattern.lastIndex;
+		}
+	}
+
+	return path.length === 0 ? null : path;
+};
+
+/** Dot-separated names with optional bracketed selectors, which can contain anything except brackets. */
+const fieldPathPattern = String.raw`(?<path>\.?[$A-Z_a-z][\w$\-\/]{0,100}(?:\.[\w$\-\/]{1,100}|\[[^\[\]]{0,300}\]){0,40})`;
+
+const validationReasonPattern = String.raw`(?:Invalid\s+value|Forbidden|Required\s+value|Unsupported\s+value|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Too\s+few|Internal\s+error|Invalid\s+type)`;
+
+const fieldErrorPatterns: readonly RegExp[] = [
+	// Validation errors: `is invalid: spec.selector: Invalid value`. Takes the first field of a bracketed list.
+	new RegExp(String.raw`(?:is\s+invalid:|Invalid\s+object:|errors?:)\s*(?:\[\s*)?${fieldPathPattern}:\s*${validationReasonPattern}`, 'v'),
+	// Server-side apply: conflicting, undeclared and duplicate fields.
+	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'\),;\[\]]|\[[^\n\[\]]{0,200}\]){1,300})/v,
+	new RegExp(String.raw`Kind=\w{1,63}\):\s*(?:errors:\s*)?${fieldPathPattern}:`, 'v'),
+	/(?:errors:\s*)?(?<=\s|^)(?<path>\.[$A-Z_a-z][^\s:]{0,400}):\s*(?:duplicate\s+entries|field\s+not\s+declared|expected\s)/v,
+	/\bunknown\s+field\s+"(?<path>[$A-Z_a-z][^\s"]{0,400}\.[^\s"]{1,300})"/v,
+	/ValidationError\(\w{1,63}\.(?<path>[^\s\)]{1,400})\)(?::\s+unknown\s+field\s+"(?<field>[^\s"]{1,100})")?/v,
+	// Policy engine messages that include a path.
+	new RegExp(String.raw`\bpath:\s*${fieldPathPattern}:`, 'v'),
+	// The values key in a template or schema error.
+	/<[^<>]{0,300}\.Values\.(?<path>[\w\-.]{1,300})[^<>]{0,300}>/v,
+	/schema\(?s?\)?\s+in\s+the\s+following\s+chart\(?s?\)?:\s*[^\n:]{1,253}:\s*(?:-\s*)?(?:at\s+"(?<pointer>\/[^\s"]{0,300})"|(?<path>[\w\-.]{1,300})):/v,
+	new RegExp(String.raw`(?<=^|\s)${fieldPathPattern}:\s*(?:(?:Invalid\s+value|Forbidden):|Duplicate\s+value|Required\s+value)`, 'v'),
+];
+
+const normalizeFieldPath = (path: string): string => {
+	const parsed = parseErrorFieldPath(path.trim());
+	return parsed === null ? path.trim() : formatFieldPath(parsed);
+};
+
+/** Returns the first field path named in an error, in canonical form, or null if there is none. */
+export const extractFieldPath = (text: string): string | null => {
+	for (const pattern of fieldErrorPatterns) {
+		const groups = pattern.exec(text)?.groups;
+		const pointer = groups?.['pointer'];
+		const path = pointer === undefined ? groups?.['path'] : pointer.slice(1).replaceAll('/', '.');
+		if (path !== undefined && path !== '') {
+			const field = groups?.['field'];
+			return normalizeFieldPath(field === undefined ? path : `${path}.${field}`);
+		}
+	}
+
+	return null;
+};
+
+/** Ordered from most to least reliable. The input must have its quotes normalized to double quotes. */
+const releaseNamePatterns: readonly RegExp[] = [
+	/release-name"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<release>[^\s"]{1,253})"/v,
+	/\b(?:Upgrade|Rollback|Release|Install(?:ation)?|Uninstall)\s+"(?<release>[^\s"]{1,253})"\s+failed/v,
+	/\brelease\s+"?(?<release>[^\s"]{1,253})"?\s+failed(?:,\s+and\s+has|:\s)/v,
+	/\bfailed\s+for\s+(?:the\s+)?release\s+"?(?<namespace>[^\s"\/]{1,63})\/(?<release>[^\s"\/]{1,253}?)(?:\.v\d{1,9})?"?\s+with\s+chart/v,
+	/\b[Rr]elease\s+"?(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)(?:\.v\d{1,9})?"?(?=[\s,:]|$)/v,
+	/"(?<release>[^\s"]{1,253})"\s+has\s+no\s+deployed\s+releases/v,
+	/\bfailed\s+release\s+"(?<release>[^\s"]{1,253})"\s+\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/v,
+	/\b[Hh]elm\s+[Cc]hart\s+"?(?<release>[^\s":]{1,253})"?\s+in\s+namespace\s+"?(?<namespace>[^\s":]{1,63})"?/v,
+	/\bsh\.helm\.release\.v1\.(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)\.v\d{1,9}\b/v,
+	/\bnot\s+loaded:\s+(?<release>[^\s":]{1,253}):/v,
+	/\bfailed\s+to\s+delete\s+release:\s+"?(?<release>[^\s":]{1,253})/v,
+	/\b(?:the\s+)?release\s+(?:named\s+)?"(?<release>[^\s"]{1,253})"/iv,
+	/\bno\s+revision\s+for\s+release\s+"?(?<release>[^\s"]{1,253})/v,
+	/\b(?:releaseName|release_name|release-name|release)=(?<release>[^\s",;]{1,253})/v,
+	/\b(?:upgrade|install|rollback|uninstall)(?:ation)?\s+failed"?\s+name="?(?<release>[^\s",;]{1,253})/v,
+	/"?HelmRelease"?:\s*\{\s*"?name"?:\s*"(?<release>[^\s"]{1,253})",\s*"?namespace"?:\s*"(?<namespace>[^\s"]{1,63})"/v,
+	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iv,
+];
+
+const inNamespacePattern = /\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
+
+/** Ordered from most to least reliable. */
+const namespacePatterns: readonly RegExp[] = [
+	/release-namespace"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<namespace>[^\s"]{1,63})"/v,
+	inNamespacePattern,
+	/\bto\s+namespace\s+"(?<namespace>[^\s"]{1,63})"/v,
+	/\bnamespaces\s+"(?<namespace>[^\s"]{1,63})"\s+(?:not\s+found|is\s+forbidden)/v,
+	/\/namespaces\/(?<namespace>[\-0-9a-z]{1,63})\//v,
+	/\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/v,
+	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/v,
+];
+
+const isValidNamespaceName = (text: string): boolean => text.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(text);
+
+const toValidNamespace = (text: string | undefined): string | null => text !== undefined && isValidNamespaceName(text) ? text : null;
+
+/**
+ * Extracts the release name and, if it appears alongside, the namespace. Invalid names such as unexpanded variables are
+ * ignored.
+ */
+export const extractRelease = (text: string): ReleaseHint => {
+	let found: string | null = null;
+	for (const pattern of releaseNamePatterns) {
+		const groups = pattern.exec(text)?.groups;
+		const release = groups?.['release'] ?? '';
+		const namespace = toValidNamespace(groups?.['namespace']);
+		if (!isValidReleaseName(release) || (found !== null && (release !== found || namespace === null))) {
+			continue;
+		}
+
+		if (namespace !== null) {
+			return {release, namespace};
+		}
+
+		found = release;
+	}
+
+	return {release: found, namespace: null};
+};
+
+/** Returns the first valid namespace name found, or null. */
+export const extractNamespace = (text: string): string | null => {
+	for (const pattern of namespacePatterns) {
+		const found = pattern.exec(text)?.groups?.['namespace'];
+		if (found !== undefined && isValidNamespaceName(found)) {
+			return found;
+		}
+	}
+
+	return null;
+};
+
+/** Considers only the phrase `in namespace NAME`. */
+export const extractResourceNamespace = (text: string): string | null => {
+	const found = inNamespacePattern.exec(text)?.groups?.['namespace'] ?? null;
+	return found !== null && isValidNamespaceName(found) ? found : null;
+};

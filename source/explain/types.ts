@@ -1,0 +1,121 @@
+/**
+ * How certain a diagnosis is. A `cannot-tell` finding makes no recommendation and lists the missing evidence instead.
+ */
+export type Confidence = 'certain' | 'likely' | 'cannot-tell';
+
+/** IDs of the runbook rules. They appear in JSON output and config files, so never rename or remove one. */
+export type RuleId =
+	| 'apply-conflict'
+	| 'chart-changed-alone'
+	| 'cluster-blocks'
+	| 'corrupt-record'
+	| 'drift'
+	| 'failed-but-serving'
+	| 'final-write-lost'
+	| 'first-install-stuck'
+	| 'forbidden'
+	| 'history-hole'
+	| 'hook-failed'
+	| 'hook-leftover'
+	| 'huge-ledger'
+	| 'image-changed-alone'
+	| 'immutable-field'
+	| 'ledger-mismatch'
+	| 'mixed-writers'
+	| 'name-in-use'
+	| 'no-deployed-release'
+	| 'not-ready'
+	| 'object-invalid'
+	| 'objects-deleted-by-upgrade'
+	| 'operation-in-progress'
+	| 'ownership-refused'
+	| 'pending-rollback'
+	| 'record-too-large'
+	| 'removed-api'
+	| 'rollback-no-effect'
+	| 'stale-upgrade-lock'
+	| 'stolen-object'
+	| 'unattended-action'
+	| 'uninstall-stuck'
+	| 'uninstalled-kept'
+	| 'values-changed-alone'
+	| 'values-lost'
+	| 'wait-timed-out'
+	| 'wrong-rollback-target';
+
+/** Names extracted from an error message. Each is null if the message does not include it. */
+export type ExtractedNames = {
+	readonly release: string | null;
+	readonly namespace: string | null;
+	/** `Deployment.apps/NAMESPACE/NAME`, without the parts that the message omits. */
+	readonly object: string | null;
+	/** A field path such as `spec.template.spec.containers[name=api].image`, or a values key such as `image.tag`. */
+	readonly path: string | null;
+	/** The conflicting field manager, or the value of the managed-by label. */
+	readonly manager: string | null;
+};
+
+/** An error found in a log and matched to a runbook rule. */
+export type ExplainFinding = ExtractedNames & {
+	/** The ID of the runbook rule. */
+	readonly row: RuleId;
+	readonly confidence: Confidence;
+	/** Other rules that could explain the message, most likely first. */
+	readonly alternatives: readonly RuleId[];
+	/** The message without colors, timestamps or wrapping, but with its own line breaks. Not redacted. */
+	readonly text: string;
+	/** The one-based input line where the error first appears. */
+	readonly line: number;
+};
+
+/** A cleaned log line, or part of one. It contains no line breaks. */
+export type LogSegment = {
+	readonly text: string;
+	/** One-based line of the input. */
+	readonly line: number;
+	/** The width of the original line without color codes, used to detect wrapping. */
+	readonly width: number;
+	/** The number of spaces between the log prefix and the text. A line that was split at a space has one extra. */
+	readonly lead: number;
+	/**
+	 * What separates this segment from the previous one: a real newline, an escaped newline, a field boundary in a
+	 * structured entry, or a split in an overlong line.
+	 */
+	readonly after: 'line' | 'escape' | 'field' | 'cut';
+	/** The marker that suggests a new log entry starts here, if any. */
+	readonly opens: LogEntryMarker | null;
+	/** The release and namespace from the fields of a structured log entry. */
+	readonly about: ReleaseHint | null;
+};
+
+/**
+ * `entry` (a source position or structured fields) always starts a log entry. A log `level` may be repeated on every
+ * line of one message.
+ */
+export type LogEntryMarker = 'entry' | 'level';
+
+/** A release mentioned in a log. */
+export type ReleaseHint = {readonly release: string | null; readonly namespace: string | null};
+
+/** Maps known error text to a rule. Rules are referenced by ID, so that matching does not load them. */
+export type ErrorSignature = {
+	readonly row: RuleId;
+	readonly confidence: Confidence;
+	readonly alternatives: readonly RuleId[];
+	/** Literals to search for. Case, whitespace and quotes are ignored. */
+	readonly find: readonly string[];
+	/**
+	 * A pattern that the surrounding text must also match. Quotes are normalized to double quotes, and line breaks are
+	 * preserved.
+	 */
+	readonly needs: RegExp | null;
+	/** A pattern that the surrounding text must not match. */
+	readonly unless: RegExp | null;
+	/** If several signatures match one message, the deepest is the cause and the rest are symptoms. */
+	readonly depth: number;
+	/**
+	 * Whether successful runs also print this text. If so, it counts only when nothing else was found and no success
+	 * follows.
+	 */
+	readonly isWeak: boolean;
+};

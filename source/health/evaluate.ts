@@ -1,0 +1,226 @@
+import {findConditionWithStatus, getObjectList, getSpec} from '../kubernetes/object-fields.ts';
+import {normalizeStatusMessage} from '../shared/format.ts';
+import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {indexWarnings, mergeWarnings} from './events.ts';
+import {formatStatusReason, joinReasons, podCreationFailurePrefix, reportFailed, reportProgressing} from './messages.ts';
+import {createDependentsFinder, evaluatePods, findLatestJob, isPvcKind, mayHavePods, toEventTarget, type WorkloadDependents} from './owned-pods.ts';
+import {evaluatePod, type EvaluatedPod} from './pods.ts';
+import {evaluateResourceHealth} from './status.ts';
+import type {EventRecord, HealthResult, WarningEvent} from './types.ts';
+
+/** The StorageClass and pods that explain why a PersistentVolumeClaim is unbound. */
+type PvcContext = {
+	/** `spec.storageClassName`, or null if unset. */
+	readonly className: string | null;
+	/** The `volumeBindingMode` of the StorageClass, or null if the class does not exist. */
+	readonly binding: string | null;
+	/** False if StorageClasses could not be listed. */
+	readonly classesKnown: boolean;
+	/** Names of the pods that mount the PVC, or null if pods could not be listed. */
+	readonly users: readonly string[] | null;
+};
+
+const describePendingBinding = ({className, binding, classesKnown, users}: PvcContext): string | null => {
+	if (binding === 'WaitForFirstConsumer') {
+		const bindingModeMessage = `StorageClass ${className ?? ''} uses WaitForFirstConsumer`;
+		if (users === null) {
+			return bindingModeMessage;
+		}
+
+		return users.length === 0 ? `${bindingModeMessage}, and no pod mounts the PVC yet, so this is expected` : `${bindingModeMessage}: waiting for pod ${users[0]!}${users.length > 1 ? ` or one of ${users.length - 1} others` : ''} to be scheduled`;
+	}
+
+	if (!classesKnown || binding !== null) {
+		return null;
+	}
+
+	return className === null || className === ''
+		? 'no StorageClass is set, so only a manually created PersistentVolume can be bound'
+		: `StorageClass ${className} does not exist, so only a manually created PersistentVolume can be bound`;
+};
+
+/** Explains an unbound PVC from its StorageClass, the pods that mount it and its warning events. */
+const explainUnboundPvc = (baseHealth: HealthResult, pvc: PvcContext, warnings: readonly EventRecord[]): HealthResult => {
+	if (baseHealth.status !== 'progressing') {
+		return baseHealth;
+	}
+
+	const provisioningFailure = warnings.find(({reason}) => reason === 'ProvisioningFailed');
+	if (provisioningFailure !== undefined) {
+		return reportFailed(joinReasons(baseHealth.reason, formatStatusReason('', {reason: '', message: provisioningFailure.message}), 'unlikely to bind without intervention'));
+	}
+
+	const [newest] = warnings;
+	return {...baseHealth, reason: joinReasons(baseHealth.reason, describePendingBinding(pvc), newest === undefined ? null : formatStatusReason('latest warning', newest))};
+};
+
+/** The related resources and events that affect the health of a resource. */
+type RelatedHealth = {
+	/** Least healthy first, or null if pods could not be listed. */
+	readonly pods: readonly EvaluatedPod[] | null;
+	/** Warning events for the resource and its ReplicaSets or Jobs, newest first. */
+	readonly warnings: readonly EventRecord[];
+	/** The latest Job of a CronJob. Null for other kinds or if there is no Job. */
+	readonly job: (HealthResult & {readonly name: string}) | null;
+	/** Set only for a PersistentVolumeClaim. */
+	readonly claim: PvcContext | null;
+};
+
+/** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
+const isObsoletePod = ({leftOver, current}: EvaluatedPod): boolean => leftOver || current === false;
+
+const describeRecoveryOutlook = ({isDefinite: sure}: EvaluatedPod): string => sure ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
+
+const describeWorstPod = (pods: readonly EvaluatedPod[], worst: EvaluatedPod): string => {
+	const failing = pods.filter(({status}) => status === 'failed').length;
+	return `${failing > 1 ? `${failing} pods are failing; ` : ''}pod ${worst.name}${worst.current === false ? ' (from an older revision)' : ''}: ${worst.reason ?? ''}`;
+};
+
+/**
+ * Deployments and ReplicaSets report pod creation failures in a condition that clears on recovery; their reason already
+ * includes it, so the result is an empty string. Other controllers only emit an event.
+ */
+const findPodCreationFailure = (object: ApiObject, pods: readonly EvaluatedPod[] | null, warnings: readonly EventRecord[]): string | null => {
+	if (getStringField(object, 'kind') === 'Deployment' || getStringField(object, 'kind') === 'ReplicaSet') {
+		return findConditionWithStatus(object, 'ReplicaFailure', 'True') === null ? null : '';
+	}
+
+	const newestPod = Math.max(0, ...(pods ?? []).map(({created}) => created ?? 0));
+	const failureEvent = warnings.find(({reason, time, at}) => reason === 'FailedCreate' && (time === null || at >= newestPod));
+	return failureEvent === undefined ? null : formatStatusReason(podCreationFailurePrefix, {reason: '', message: failureEvent.message});
+};
+
+const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: readonly EvaluatedPod[]): HealthResult => {
+	const activePods = pods.filter(pod => !isObsoletePod(pod));
+	const worst = [...activePods, ...pods].find(({reason}) => reason !== null) ?? null;
+	if (worst === null || (baseHealth.status === 'ready' && findConditionWithStatus(object, 'Complete', 'True') !== null)) {
+		return baseHealth;
+	}
+
+	const reason = joinReasons(baseHealth.reason, describeWorstPod(activePods, worst));
+	if (baseHealth.status === 'failed') {
+		return reportFailed(reason);
+	}
+
+	// A Job replaces failed pods until it reaches its backoff limit.
+	const isRetried = getStringField(object, 'kind') === 'Job' && worst.phase === 'Failed';
+	if (worst.status === 'failed' && !isRetried && !isObsoletePod(worst)) {
+		return reportFailed(joinReasons(reason, describeRecoveryOutlook(worst)));
+	}
+
+	if (baseHealth.status === 'unknown' || (baseHealth.status === 'ready' && isObsoletePod(worst))) {
+		return baseHealth;
+	}
+
+	return baseHealth.status === 'ready' && worst.status === 'ready' ? {status: 'ready', reason} : reportProgressing(reason);
+};
+
+const appendLatestWarning = (baseHealth: HealthResult, warnings: readonly EventRecord[]): HealthResult => {
+	const [newest] = warnings;
+	return baseHealth.status === 'ready' || newest === undefined || (baseHealth.reason ?? '').includes(newest.message) ? baseHealth : {...baseHealth, reason: joinReasons(baseHealth.reason, formatStatusReason('latest warning', newest))};
+};
+
+/**
+ * Combines the status of a resource with its pods and warning events into one sentence about the most severe issue.
+ * A progressing workload counts as failed if its pods crash, lack their image or configuration, or cannot be created.
+ * Its controller would report that only after the progress deadline (600 s for a Deployment), or never.
+ */
+const combineHealth = (object: ApiObject, baseHealth: HealthResult, {pods, warnings, job, claim}: RelatedHealth): HealthResult => {
+	if (claim !== null) {
+		return explainUnboundPvc(baseHealth, claim, warnings);
+	}
+
+	if (job !== null) {
+		return job.status === 'ready' ? baseHealth : {status: job.status, reason: joinReasons(baseHealth.reason, `latest Job ${job.name}: ${job.reason ?? ''}`)};
+	}
+
+	const creationFailure = baseHealth.status === 'progressing' ? findPodCreationFailure(object, pods, warnings) : null;
+	if (creationFailure !== null) {
+		return reportFailed(joinReasons(baseHealth.reason, creationFailure, 'unlikely to become ready without intervention'));
+	}
+
+	// Pod evaluation already takes warning events into account.
+	if (getStringField(object, 'kind') === 'Pod') {
+		return baseHealth;
+	}
+
+	const health = applyPodHealth(object, baseHealth, pods ?? []);
+	return health.reason === baseHealth.reason ? appendLatestWarning(baseHealth, warnings.filter(({message}) => normalizeStatusMessage(message) !== '')) : health;
+};
+
+/** Resources and events read from one namespace, or from the cluster scope. */
+export type NamespaceHealthInputs = {
+	/** Null if pods could not be listed. */
+	readonly pods: readonly ApiObject[] | null;
+	/** The ReplicaSets and Jobs that link workloads to their pods. */
+	readonly between: readonly ApiObject[];
+	readonly warnings: readonly EventRecord[];
+	/** StorageClasses, or null if they were not needed or could not be listed. */
+	readonly classes: readonly ApiObject[] | null;
+	/** Milliseconds since the epoch. */
+	readonly now: number | null;
+};
+
+/** The health of a resource, with the pods and events it was derived from. */
+export type EvaluatedResource = HealthResult & {
+	/** Least healthy first, or null if pods could not be listed. */
+	readonly pods: readonly EvaluatedPod[] | null;
+	readonly events: readonly WarningEvent[];
+};
+
+const noDependents: WorkloadDependents = {pods: [], between: []};
+
+const getMountedPvcNames = (pod: ApiObject): readonly string[] => getObjectList(getSpec(pod), 'volumes')
+	.map(volume => getStringField(getObjectField(volume, 'persistentVolumeClaim'), 'claimName'))
+	.filter(name => name !== null);
+
+const buildPvcContext = (pvc: ApiObject, {pods, classes}: NamespaceHealthInputs): PvcContext => {
+	const name = getStringField(getObjectField(pvc, 'metadata'), 'name') ?? '';
+	const className = getStringField(getSpec(pvc), 'storageClassName');
+	const storageClass = classes?.find(candidate => getStringField(getObjectField(candidate, 'metadata'), 'name') === className) ?? null;
+	return {
+		className,
+		binding: storageClass === null ? null : getStringField(storageClass, 'volumeBindingMode') ?? 'Immediate',
+		classesKnown: classes !== null,
+		users: pods?.filter(pod => getMountedPvcNames(pod).includes(name)).map(pod => getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') ?? null,
+	};
+};
+
+const evaluateLatestJob = (object: ApiObject, {between: intermediateOwners}: WorkloadDependents, evaluate: (job: ApiObject) => HealthResult): RelatedHealth['job'] => {
+	const job = getStringField(object, 'kind') === 'CronJob' ? findLatestJob(intermediateOwners) : null;
+	return job === null ? null : {...evaluate(job), name: getStringField(getObjectField(job, 'metadata'), 'name') ?? ''};
+};
+
+/**
+ * Indexes a namespace once and returns a function that evaluates a resource together with its dependents and their
+ * warning events.
+ */
+export const createHealthEvaluator = (inputs: NamespaceHealthInputs): ((value: JsonValue) => EvaluatedResource) => {
+	const {pods, between: intermediateOwners, warnings, now} = inputs;
+	const findDependents = createDependentsFinder(pods ?? [], intermediateOwners);
+	const findWarnings = indexWarnings(warnings);
+
+	const collectRelatedHealth = (object: ApiObject, dependents: WorkloadDependents): RelatedHealth & {readonly events: readonly EventRecord[]} => {
+		const isPod = getStringField(object, 'kind') === 'Pod';
+		const own = [object, ...dependents.between].flatMap(other => findWarnings(toEventTarget(other)));
+		const evaluatedPods = isPod ? [evaluatePod(object, own, now)] : evaluatePods(object, dependents, findWarnings, now);
+		return {
+			pods: pods === null && !isPod ? null : evaluatedPods,
+			warnings: own,
+			events: [...own, ...isPod ? [] : dependents.pods.flatMap(pod => findWarnings(toEventTarget(pod)))],
+			job: evaluateLatestJob(object, dependents, job => evaluate(job)),
+			claim: isPvcKind({apiVersion: getStringField(object, 'apiVersion') ?? '', kind: getStringField(object, 'kind') ?? ''}) ? buildPvcContext(object, inputs) : null,
+		};
+	};
+
+	const evaluate = (object: ApiObject): EvaluatedResource => {
+		const hasPods = mayHavePods({apiVersion: getStringField(object, 'apiVersion') ?? '', kind: getStringField(object, 'kind') ?? ''});
+		const {events, ...related} = collectRelatedHealth(object, hasPods ? findDependents(object) : noDependents);
+		const relatedHealth = hasPods ? related : {...related, pods: []};
+		const own = evaluateResourceHealth(object as JsonValue, {now, warnings: related.warnings});
+		const isTerminating = getNonEmptyStringField(getObjectField(object, 'metadata'), 'deletionTimestamp') !== null;
+		return {...isTerminating ? own : combineHealth(object, own, relatedHealth), pods: relatedHealth.pods, events: mergeWarnings(events)};
+	};
+
+	return value => isApiObject(value) ? evaluate(value) : {...evaluateResourceHealth(value), pods: [], events: []};
+};

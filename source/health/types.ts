@@ -1,0 +1,82 @@
+import type {ApiObject} from '../shared/json.ts';
+
+/** Resource health, modeled on kstatus. `unknown` means that the resource reports too little to decide. */
+export type HealthStatus = 'ready' | 'progressing' | 'failed' | 'unknown';
+
+export type HealthResult = {
+	readonly status: HealthStatus;
+	/** One sentence without a final period, such as `2 of 3 replicas are ready`. Null if there is nothing to report. */
+	readonly reason: string | null;
+};
+
+export type PodHealth = {
+	readonly name: string;
+	readonly namespace: string | null;
+	readonly phase: string | null;
+	/** `ready` includes Succeeded pods. `failed` means that the pod is unlikely to recover without intervention. */
+	readonly status: HealthStatus;
+	readonly ready: boolean;
+	/** Total across all containers, including init containers. */
+	readonly restarts: number;
+	/** Why the pod is waiting, terminated or unscheduled. Null if it is healthy. */
+	readonly reason: string | null;
+	/** The name of the unhealthy container, if any. */
+	readonly container: string | null;
+	/** Whether the container has ever run and therefore has a log. */
+	readonly started: boolean;
+	/** Whether the relevant log is that of the previous run (`kubectl logs --previous`). */
+	readonly previous: boolean;
+};
+
+/** A warning event for a resource or one of its pods. Duplicates are merged and their counts summed. */
+export type WarningEvent = {
+	/** The address of the involved resource, such as `Pod/NAMESPACE/NAME`. */
+	readonly object: string;
+	readonly reason: string;
+	readonly message: string;
+	readonly count: number;
+	/** The latest occurrence in RFC 3339 format, or null if the event has no timestamp. */
+	readonly time: string | null;
+};
+
+export type LogSource = {
+	readonly namespace: string;
+	readonly pod: string;
+	readonly container: string;
+	/** Equivalent to `kubectl logs --previous`. */
+	readonly previous: boolean;
+};
+
+/** The health of a resource, with supporting pods, events and log lines. */
+export type Health = HealthResult & {
+	/** Up to 20 pods, least healthy first. */
+	readonly pods: readonly PodHealth[];
+	/** The total number of pods, or null if they could not be listed. */
+	readonly podCount: number | null;
+	/** Up to 20 events, newest first. */
+	readonly events: readonly WarningEvent[];
+	/** The tail of a failing container's log. Empty if no log was read. */
+	readonly log: readonly string[];
+	/** The container that `log` came from, or null if no log was read. */
+	readonly logOf: LogSource | null;
+};
+
+/** The `involvedObject` of an event. */
+export type EventTarget = {readonly kind: string; readonly namespace: string | null; readonly name: string; readonly uid: string | null};
+
+/** A warning event parsed from either `v1` or `events.k8s.io`. */
+export type EventRecord = WarningEvent & {
+	readonly about: EventTarget;
+	/** Milliseconds since the epoch, or 0 if the event has no timestamp. */
+	readonly at: number;
+	/** The container named by a `spec.containers{NAME}` field path, if any. */
+	readonly container: string | null;
+};
+
+/**
+ * `now` is in milliseconds since the epoch; null treats all grace periods as expired. `warnings` are the resource's
+ * events, newest first.
+ */
+export type HealthContext = {readonly now: number | null; readonly warnings: readonly EventRecord[]};
+
+export type KindEvaluator = (object: ApiObject, context: HealthContext) => HealthResult;

@@ -1,0 +1,38 @@
+/** Matches Helm's error when a wait or hook times out (`pkg/kube`; verified on 3.22.0 and 4.3.1). */
+export const helmTimeoutPattern = /timed out waiting for the condition|context deadline exceeded/v;
+
+/** Helm 4's wait strategies. Helm 3's `--wait` is equivalent to `legacy`. */
+export const waitStrategies = ['watcher', 'hookOnly', 'legacy'] as const;
+
+export type WaitStrategy = typeof waitStrategies[number];
+
+/** The Helm settings that a user can configure. */
+export type PolicyValues = {
+	/** In seconds. Applies to each wait and each hook, not to the whole operation. */
+	readonly timeout: number;
+	readonly wait: WaitStrategy;
+	readonly waitForJobs: boolean;
+	readonly noHooks: boolean;
+	/** The number of revisions to keep; 0 keeps all. */
+	readonly historyMax: number;
+	readonly cleanupOnFail: boolean;
+	/** Whether server-side apply takes ownership of fields from other field managers. */
+	readonly forceConflicts: boolean;
+	/** What to do when an upgrade fails. */
+	readonly onFailure: 'rollback' | 'keep';
+};
+
+/**
+ * The timeout is Helm's default, made explicit so that plans show it. All history is kept because `helm rollback`
+ * prunes to ten revisions by default, which can delete the next rollback target (verified on 3.22.0 and 4.3.1).
+ */
+export const defaultPolicyValues: PolicyValues = {
+	timeout: 300,
+	wait: 'watcher',
+	waitForJobs: false,
+	noHooks: false,
+	historyMax: 0,
+	cleanupOnFail: false,
+	forceConflicts: false,
+	onFailure: 'keep',
+};

@@ -1,0 +1,63 @@
+import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+
+/** A bearer token, a client certificate, or both. */
+export type Credential = {
+	readonly token: string | null;
+	/** PEM-encoded client certificate and key. */
+	readonly certificate: {readonly cert: string; readonly key: string} | null;
+	/** Expiry in milliseconds since the epoch. Null means valid until the server rejects it. */
+	readonly expires: number | null;
+};
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const toNonEmptyString = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
+
+/**
+ * Parses the `ExecCredential` that a credential plugin printed.
+ *
+ * As in client-go (`plugin/pkg/client/auth/exec/exec.go`), it must have the configured API version and either a token
+ * or a certificate and key. Otherwise fails with `unauthorized` and a clause for the caller to append to its own
+ * message.
+ */
+export const parseExecCredential = (output: string, apiVersion: string): Result<Credential> => {
+	if (output.trim() === '') {
+		return fail('unauthorized', 'it printed nothing');
+	}
+
+	let execCredential: Fields | null;
+	try {
+		execCredential = JSON.parse(output) as Fields | null;
+	} catch {
+		const parsed = parseHelmYaml(output);
+		if (!parsed.ok) {
+			return fail('unauthorized', 'its output is neither JSON nor YAML');
+		}
+
+		execCredential = parsed.value as Fields | null;
+	}
+
+	if (execCredential?.['kind'] !== 'ExecCredential') {
+		return fail('unauthorized', 'its output is not an ExecCredential');
+	}
+
+	if (execCredential['apiVersion'] !== apiVersion) {
+		return fail('unauthorized', `it returned apiVersion ${String(execCredential['apiVersion'])}, but the kubeconfig specifies ${apiVersion}`);
+	}
+
+	const status = (execCredential['status'] ?? {}) as Fields;
+	const token = toNonEmptyString(status['token']);
+	const cert = toNonEmptyString(status['clientCertificateData']);
+	const key = toNonEmptyString(status['clientKeyData']);
+	if ((cert === null) !== (key === null)) {
+		return fail('unauthorized', 'it printed a certificate or a key, not both');
+	}
+
+	if (token === null && cert === null) {
+		return fail('unauthorized', 'it printed neither a token nor a certificate');
+	}
+
+	const expires = Date.parse(toNonEmptyString(status['expirationTimestamp']) ?? '');
+	return ok({token, certificate: cert === null || key === null ? null : {cert, key}, expires: Number.isNaN(expires) ? null : expires});
+};

@@ -1,0 +1,154 @@
+import {getObjectField, getStringField, isApiObject} from '../shared/json.ts';
+import {ok, type Result} from '../shared/result.ts';
+import type {DiscoveryCache} from './discovery.ts';
+import {parseObjectResponse} from './get.ts';
+import type {Connection} from './http/connection.ts';
+import type {ApiResponse} from './http/exchange.ts';
+import {buildObjectPath, isPathSegment, type ResourceCollection} from './resource-path.ts';
+import type {ApplyConflict, DryRunApplyResult, DryRunQuery} from './types.ts';
+
+type ApplyRejection = Extract<DryRunApplyResult, {readonly kind: 'refused'}>;
+
+/**
+ * Matches `conflict with "kube-controller-manager" with subresource "scale" using apps/v1 at 2026-11-02T03:14:09Z`. The
+ * API version and time appear only for Update operations (apimachinery's `printManager`, verified on Kubernetes
+ * 1.37.2).
+ */
+const applyConflictPattern = /^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/v;
+
+/** Go quotes strings as JSON does, except for control characters, which field manager names cannot contain. */
+const unquoteGoString = (text: string): string => {
+	try {
+		return String(JSON.parse(text));
+	} catch {
+		return text.slice(1, -1);
+	}
+};
+
+const parseApplyConflicts = (details: Readonly<Record<string, unknown>>): readonly ApplyConflict[] => {
+	const causes: readonly unknown[] = Array.isArray(details['causes']) ? details['causes'] : [];
+	return causes.filter(isApiObject).filter(cause => getStringField(cause, 'reason') === 'FieldManagerConflict').map(cause => {
+		const groups = applyConflictPattern.exec(getStringField(cause, 'message') ?? '')?.groups;
+		return {
+			manager: groups === undefined ? '' : unquoteGoString(groups['manager']!),
+			subresource: groups?.['subresource'] === undefined ? null : unquoteGoString(groups['subresource']),
+			apiVersion: groups?.['apiVersion'] ?? null,
+			path: getStringField(cause, 'field') ?? '',
+		};
+	});
+};
+
+/**
+ * Extracts the missing permission, such as `patch deployments.apps`, from an RBAC denial. Returns null for other
+ * messages.
+ *
+ * Example from Kubernetes 1.37.2: `deployments.apps "api" is forbidden: User "reader" cannot patch resource
+ * "deployments" in API group "apps" in the namespace "shop"`.
+ */
+export const parseMissingPermission = (message: string): string | null => {
+	const groups = / cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"/v.exec(message)?.groups;
+	return groups === undefined ? null : `${groups['verb']} ${groups['resource']}${groups['group'] === '' ? '' : `.${groups['group']}`}`;
+};
+
+/**
+ * Classifies errors by message where the HTTP status is ambiguous (verified on Kubernetes 1.37.2).
+ *
+ * A webhook with side effects rejects every dry run with 400. An admission policy denial is 422, a webhook denial is
+ * 400 or any status the webhook chooses, and a schema violation is 500.
+ */
+const applyErrorCodesByMessage: ReadonlyArray<readonly [pattern: RegExp, code: ApplyRejection['code']]> = [
+	[/ does not support dry run/v, 'dry-run-forbidden'],
+	[/^admission webhook ".*" denied the request/v, 'forbidden'],
+	[/: ValidatingAdmissionPolicy '.*' denied request/v, 'forbidden'],
+	[/^failed to create typed patch object /v, 'invalid'],
+];
+
+const applyErrorCodesByStatus: ReadonlyMap<number, ApplyRejection['code']> = new Map([[400, 'invalid'], [403, 'forbidden'], [404, 'not-found'], [422, 'invalid']]);
+
+const classifyApplyError = (status: number, message: string): ApplyRejection['code'] => applyErrorCodesByMessage.find(([pattern]) => pattern.test(message))?.[1] ?? applyErrorCodesByStatus.get(status) ?? 'other';
+
+/**
+ * Parses the API server's rejection of a server-side apply. Returns null for a success, a 401, or a body that is not a
+ * Status object.
+ */
+const parseApplyRejection = ({status, text}: ApiResponse): Exclude<DryRunApplyResult, {readonly kind: 'applied'}> | null => {
+	if (status < 400 || status === 401) {
+		return null;
+	}
+
+	let body: unknown;
+	try {
+		body = JSON.parse(text);
+	} catch {
+		return null;
+	}
+
+	if (!isApiObject(body) || getStringField(body, 'kind') !== 'Status') {
+		return null;
+	}
+
+	const message = getStringField(body, 'message') ?? '';
+	const conflicts = status === 409 ? parseApplyConflicts(getObjectField(body, 'details')) : [];
+	return conflicts.length > 0
+		? {kind: 'conflict', conflicts, message}
+		: {
+			kind: 'refused',
+			code: classifyApplyError(status, message),
+			message,
+			verb: status === 403 ? parseMissingPermission(message) : null,
+		};
+};
+
+const createApplyRejection = (code: Extract<DryRunApplyResult, {readonly kind: 'refused'}>['code'], message: string): Result<DryRunApplyResult> => ok({
+	kind: 'refused',
+	code,
+	message,
+	verb: null,
+});
+
+/** `namespace` is the default for namespaced resources that do not specify one. */
+type DryRunApplyContext = {readonly connection: Connection; readonly kinds: DiscoveryCache; readonly namespace: string};
+
+/**
+ * Runs Helm's server-side apply of one resource as a dry run.
+ *
+ * The request matches Helm 4.3.1's (`patchResourceServerSide` in `pkg/kube/client.go`): field manager `helm` and strict
+ * field validation. As in Helm, a kind that is not served in the exact API version is rejected.
+ */
+export const dryRunApply = async ({connection, kinds, namespace}: DryRunApplyContext, {object, force, manager}: DryRunQuery, signal: AbortSignal): Promise<Result<DryRunApplyResult>> => {
+	const value = isApiObject(object) ? object : {};
+	const metadata = getObjectField(value, 'metadata');
+	const typeMeta = {apiVersion: getStringField(value, 'apiVersion') ?? '', kind: getStringField(value, 'kind') ?? ''};
+	const name = getStringField(metadata, 'name') ?? '';
+	const finder = await kinds.finder([typeMeta], signal);
+	if (!finder.ok) {
+		return finder;
+	}
+
+	const found = finder.value(typeMeta);
+	if (!found.ok) {
+		return createApplyRejection('other', found.problem.message);
+	}
+
+	if (found.value?.apiVersion !== typeMeta.apiVersion) {
+		return createApplyRejection('not-found', `no matches for kind "${typeMeta.kind}" in version "${typeMeta.apiVersion}"`);
+	}
+
+	const resource: ResourceCollection = {served: found.value, namespace: found.value.namespaced ? getStringField(metadata, 'namespace') ?? namespace : null};
+	if (![name, ...resource.namespace === null ? [] : [resource.namespace]].every(isPathSegment)) {
+		return createApplyRejection('invalid', `invalid resource name "${name}" or namespace "${resource.namespace ?? ''}"`);
+	}
+
+	const response = await connection.dryRunApply(buildObjectPath(resource, name), {fieldManager: manager, force: String(force), fieldValidation: 'Strict'}, JSON.stringify(object), signal);
+	if (!response.ok) {
+		return response;
+	}
+
+	const rejection = parseApplyRejection(response.value);
+	if (rejection !== null) {
+		return ok(rejection);
+	}
+
+	const applied = parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server);
+	return applied.ok ? ok({kind: 'applied', value: applied.value}) : applied;
+};

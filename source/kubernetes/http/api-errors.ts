@@ -1,0 +1,173 @@
+import type {V1Status} from '@kubernetes/client-node';
+import {getStringField, isApiObject} from '../../shared/json.ts';
+import {fail, type AppError, type Result} from '../../shared/result.ts';
+import {parseJsonResponse, type ApiResponse} from './exchange.ts';
+
+/**
+ * Checks that a successful DELETE returned a Status or the resource, as the API server does (verified on Kubernetes
+ * 1.37.2). Any other body came from a proxy or captive portal, so the outcome is unknown and an error is returned.
+ */
+export const checkDeleteResponse = (response: ApiResponse, server: string): AppError | null => {
+	const parsed = parseJsonResponse(response, server);
+	if (!parsed.ok) {
+		return parsed.problem;
+	}
+
+	return isApiObject(parsed.value) && getStringField(parsed.value, 'kind') !== null
+		? null
+		: fail('server-error', `The server at ${server} returned an unexpected response to a delete request.`, 'Check the server address in the kubeconfig.').problem;
+};
+
+type WriteFailure = ReturnType<typeof fail>;
+
+/** After these errors, the server may or may not have applied the write. */
+export const isWriteOutcomeUnknown = ({code}: AppError): boolean => ['unreachable', 'timed-out', 'server-error', 'interrupted'].includes(code);
+
+/** Describes the target of a write and how to reread it. Rereading returns null if the resource does not exist. */
+export type WriteVerifier<State> = {
+	readonly label: string;
+	readonly readAgain: () => Promise<Result<State | null>>;
+	/** Whether the resource still matches the write's preconditions. */
+	readonly isAsRead: (current: State) => boolean;
+	/** Builds the `moved` error for a concurrent write. */
+	readonly moved: (current: State | null) => WriteFailure;
+	/** The hint to show if the resource cannot be reread. */
+	readonly unknown: string;
+};
+
+/**
+ * Rereads a resource to determine the outcome of a write whose response was lost or ambiguous.
+ *
+ * `evaluate` returns the outcome if it recognizes the current state, or null. On null, this fails with the original
+ * error if the resource is unchanged, and with `moved` otherwise.
+ */
+export const resolveWriteOutcome = async <State, T>({label, readAgain, isAsRead, moved, unknown}: WriteVerifier<State>, writeError: AppError, evaluate: (current: State | null) => Result<T> | null): Promise<Result<T>> => {
+	const current = await readAgain();
+	if (!current.ok) {
+		return fail(writeError.code, `${writeError.message} Cannot determine whether ${label} was written: ${current.problem.message}`, `${unknown} The previous state is in the backup.`);
+	}
+
+	return evaluate(current.value) ?? (current.value !== null && isAsRead(current.value)
+		? fail(writeError.code, `${writeError.message} ${label} is unchanged, so nothing was written.`, writeError.hint)
+		: moved(current.value));
+};
+
+/** Describes an API request for error messages. */
+export type ApiRequestInfo = {
+	readonly verb: 'get' | 'list' | 'patch' | 'update' | 'create' | 'delete';
+	/** The plural name with its API group, such as `deployments.apps`. */
+	readonly resource: string;
+	/** The display name, such as `Secrets`. */
+	readonly title: string;
+	/** Null for all namespaces or a cluster-scoped resource. */
+	readonly namespace: string | null;
+	readonly name: string | null;
+};
+
+type ApiStatus = {
+	readonly message: string | null;
+	readonly reason: string | null;
+	/** The affected resource. Null if there is none, as when the kind is not served. */
+	readonly name: string | null;
+};
+
+/** Parses a Kubernetes Status object. Missing or invalid fields are null. */
+export const parseApiStatus = (text: string): ApiStatus => {
+	try {
+		const status = JSON.parse(text) as V1Status | null;
+		return {
+			message: typeof status?.message === 'string' && status.message !== '' ? status.message : null,
+			reason: typeof status?.reason === 'string' ? status.reason : null,
+			name: typeof status?.details?.name === 'string' ? status.details.name : null,
+		};
+	} catch {
+		return {message: null, reason: null, name: null};
+	}
+};
+
+const describeRequestScope = ({namespace, name, verb}: ApiRequestInfo): string => namespace === null
+	? (verb === 'list' && name === null ? 'in all namespaces' : '')
+	: `in namespace ${namespace}`;
+
+const describeRequestTarget = (requestInfo: ApiRequestInfo): string => [requestInfo.title, requestInfo.name ?? '', describeRequestScope(requestInfo)].filter(part => part !== '').join(' ');
+
+/** An RBAC denial without a reason. Our own message already gives its user, verb, resource and namespace. */
+const plainRbacDenialPattern = /^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
+
+const maxServerMessageLength = 1000;
+
+/** The message of a Status, or the plain text that an authenticating proxy sends in its place. */
+const extractServerMessage = ({text}: ApiResponse): string | null => {
+	const plain = text.trim();
+	return (parseApiStatus(text).message ?? (plain === '' || plain === '{}' || plain.startsWith('<') ? null : plain))?.slice(0, maxServerMessageLength) ?? null;
+};
+
+const quoteServerMessage = (message: string | null): string => message === null ? '' : ` Server message: ${message}${message.endsWith('.') ? '' : '.'}`;
+
+const createForbiddenError = (requestInfo: ApiRequestInfo, message: string | null): AppError => {
+	// `secrets is forbidden: User "nobody" cannot list resource "secrets" in API group "" …` (seen on 1.37.2)
+	const user = /User "(?<user>[^"]*)"/v.exec(message ?? '')?.groups?.['user'] ?? null;
+	if (message !== null && !message.includes(` cannot ${requestInfo.verb} `)) {
+		// A proxy, an admission policy or a denied impersonation: granting this verb would not help.
+		return fail('forbidden', `Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: access was denied.${quoteServerMessage(message)}`, 'Resolve what the server reports, or choose another context with --context.').problem;
+	}
+
+	const subject = user === null ? 'your user' : `user "${user}"`;
+	const scope = requestInfo.namespace === null ? (requestInfo.verb === 'list' ? ' across the cluster' : '') : ' in that namespace';
+	const permission = `${requestInfo.verb} ${requestInfo.resource}${requestInfo.namespace === null ? '' : ` in ${requestInfo.namespace}`}`;
+	return fail('forbidden', `Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: ${subject} lacks permission to ${requestInfo.verb} ${requestInfo.resource}${scope}.${plainRbacDenialPattern.test(message ?? '') ? '' : quoteServerMessage(message)}`, user === 'system:anonymous'
+		? 'The server did not recognize any credentials. Sign in, or check the context\'s user.'
+		: `Request RBAC permission to ${permission}, or choose another context with --context${requestInfo.namespace === null && requestInfo.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
+};
+
+/**
+ * Converts an error response to an AppError. Returns null for a 2xx status.
+ *
+ * 401 is `unauthorized`, 403 is `forbidden` with the missing permission, and 404 for a named resource is `not-found`.
+ * Other statuses default to `server-error`.
+ */
+export const checkResponseStatus = (response: ApiResponse, requestInfo: ApiRequestInfo, server: string): AppError | null => {
+	const {status} = response;
+	if (status >= 200 && status < 300) {
+		return null;
+	}
+
+	if (status === 401) {
+		return fail(
+			'unauthorized',
+			`The cluster at ${server} does not accept your credentials.${quoteServerMessage(extractServerMessage(response))}`,
+			'They may have expired, or belong to another cluster: sign in again, or choose another context with --context.',
+		).problem;
+	}
+
+	const {message} = parseApiStatus(response.text);
+	if (status === 403) {
+		return createForbiddenError(requestInfo, extractServerMessage(response));
+	}
+
+	if (status === 400 && response.text.includes('HTTP request to an HTTPS server')) {
+		return fail('unreachable', `The server at ${server} requires HTTPS, but its address uses http://.`, 'Change the server address in the kubeconfig to start with https://.').problem;
+	}
+
+	const detail = message === null ? '' : `: ${message}`;
+
+	if (status === 404) {
+		return requestInfo.name !== null && requestInfo.verb !== 'list' && requestInfo.verb !== 'create'
+			? fail('not-found', `${describeRequestTarget(requestInfo)} was not found.`).problem
+			: fail('server-error', `The server at ${server} returned 404 for ${requestInfo.title}${detail}.`, 'Check the server address in the kubeconfig: a path prefix may be missing.').problem;
+	}
+
+	if (status >= 300 && status < 400) {
+		return fail(
+			'server-error',
+			`The server at ${server} redirected the request (status ${status}), possibly to a sign-in page.`,
+			'A gateway may require you to sign in. Check the VPN, the proxy and the server address.',
+		).problem;
+	}
+
+	return fail(
+		'server-error',
+		`The cluster at ${server} could not ${requestInfo.verb} ${describeRequestTarget(requestInfo)} (status ${status})${detail}${detail.endsWith('.') ? '' : '.'}`,
+		status === 429 || status >= 500 ? 'Try again in a moment. If the error persists, check the health of the control plane.' : null,
+	).problem;
+};

@@ -1,0 +1,148 @@
+import {getObjectField, getStringField, isApiObject, type JsonValue} from '../shared/json.ts';
+import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import type {DiscoveryCache} from './discovery.ts';
+import {parseMissingPermission} from './dry-run.ts';
+import {absentObjectResult, getObject, parseObjectResponse} from './get.ts';
+import {checkDeleteResponse, checkResponseStatus, isWriteOutcomeUnknown, parseApiStatus, resolveWriteOutcome, type ApiRequestInfo, type WriteVerifier} from './http/api-errors.ts';
+import type {Connection} from './http/connection.ts';
+import type {ApiResponse} from './http/exchange.ts';
+import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
+import {buildJsonPatch, getPatchState} from './object-patch.ts';
+import {describeObjectName, getLiveObjectName} from './resource-name.ts';
+import {buildObjectPath, describeApiRequest, isPathSegment, type ResourceCollection} from './resource-path.ts';
+import type {ResourceWriter} from './types.ts';
+
+/** The resource to write, with the uid and resourceVersion it had when it was read. */
+type ObjectWriteTarget = {readonly resource: ResourceCollection; readonly name: string; readonly label: string; readonly uid: string; readonly resourceVersion: string};
+
+const uncancelableObjectRead = new AbortController();
+
+const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): ReturnType<typeof fail> => fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
+
+/**
+ * Patches and deletes live resources.
+ *
+ * Patches use JSON Patch with `test` operations on the uid, the resourceVersion and every old value. The API server
+ * returns 422 for a failed test and 409 for a concurrent write (verified on Kubernetes 1.37.2). Deletes send the uid
+ * and resourceVersion as preconditions.
+ */
+export const createKubernetesObjectWriter = (connection: Connection, kinds: DiscoveryCache): ResourceWriter => {
+	/** Errors: `moved` if the uid or resourceVersion is missing, `server-error` if the kind is not served. */
+	const resolveTarget = async (live: JsonValue): Promise<Result<ObjectWriteTarget>> => {
+		const name = getLiveObjectName(live);
+		const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
+		if (uid === null || resourceVersion === null) {
+			return fail('moved', `${describeObjectName(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the resource from the cluster.');
+		}
+
+		const finder = await kinds.finder([name], uncancelableObjectRead.signal);
+		const found = finder.ok ? finder.value(name) : finder;
+		if (!found.ok) {
+			return found;
+		}
+
+		if (found.value === null || ![name.name, ...name.namespace === null ? [] : [name.namespace]].every(isPathSegment)) {
+			return fail('server-error', `The API server does not serve ${name.kind} (${name.apiVersion}), or ${name.name} is not a valid name.`, 'Its CRD may have just been removed. Review the new plan.');
+		}
+
+		return ok({
+			resource: {served: found.value, namespace: found.value.namespaced ? name.namespace : null},
+			name: name.name,
+			label: describeObjectName(name),
+			uid,
+			resourceVersion,
+		});
+	};
+
+	/**
+	 * Webhooks, admission policies and quotas also return 403, so quote the server's message unless it is an RBAC
+	 * denial.
+	 */
+	const checkWriteResponse = (response: ApiResponse, requestInfo: ApiRequestInfo, {label}: ObjectWriteTarget): AppError | null => {
+		const message = parseApiStatus(response.text).message ?? '';
+		return response.status === 403 && parseMissingPermission(message) === null
+			? fail('server-error', `The cluster denied the request to ${requestInfo.verb} ${label}: ${message === '' ? 'no reason given' : message}`, 'Nothing was written to it.').problem
+			: checkResponseStatus(response, requestInfo, connection.server);
+	};
+
+	const createWriteVerifier = (target: ObjectWriteTarget): WriteVerifier<JsonValue> => ({
+		label: target.label,
+		async readAgain() {
+			const read = await getObject(connection, target.resource, target.name, uncancelableObjectRead.signal) ?? absentObjectResult;
+			return read.ok ? ok(read.value.found === 'here' ? read.value.value : null) : read;
+		},
+		isAsRead(current) {
+			const object = parseLiveObjectMetadata(current);
+			return object?.uid === target.uid && object.resourceVersion === target.resourceVersion;
+		},
+		moved: current => createObjectChangedError(target, current === null ? 'was deleted' : 'was modified by another client'),
+		unknown: 'Check the resource before you continue.',
+	});
+
+	return {
+		async patch(live, content) {
+			const target = await resolveTarget(live);
+			if (!target.ok) {
+				return target;
+			}
+
+			const {resource, name, uid} = target.value;
+			const requestInfo = describeApiRequest(resource, 'patch', name);
+			const response = await connection.write({method: 'PATCH', path: `${buildObjectPath(resource, name)}?fieldManager=${triageFieldManager}`, text: JSON.stringify(buildJsonPatch(live, content))});
+			if (response.ok && response.value.status === 409) {
+				return createObjectChangedError(target.value, 'was modified');
+			}
+
+			const writeError = response.ok ? checkWriteResponse(response.value, requestInfo, target.value) : response.problem;
+			if (writeError === null) {
+				const written = response.ok ? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server) : response;
+				return written.ok ? written : resolveWriteOutcome(createWriteVerifier(target.value), written.problem, current => parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null);
+			}
+
+			if (writeError.code === 'not-found') {
+				return createObjectChangedError(target.value, 'was deleted');
+			}
+
+			// A failed `test` operation and a validation error have the same status. Rereading the resource
+			// distinguishes them.
+			const isRejected = response.ok && response.value.status < 500;
+			return isWriteOutcomeUnknown(writeError)
+				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current => !isRejected && parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null)
+				: {ok: false, problem: writeError};
+		},
+		async remove(live, propagation) {
+			const target = await resolveTarget(live);
+			if (!target.ok) {
+				return target;
+			}
+
+			const {resource, name, uid, resourceVersion} = target.value;
+			const options = {
+				kind: 'DeleteOptions',
+				apiVersion: 'v1',
+				preconditions: {uid, resourceVersion},
+				propagationPolicy: propagation,
+			};
+			const response = await connection.write({method: 'DELETE', path: buildObjectPath(resource, name), text: JSON.stringify(options)});
+			if (response.ok && response.value.status === 409) {
+				return createObjectChangedError(target.value, 'was modified');
+			}
+
+			const requestError = response.ok ? checkWriteResponse(response.value, describeApiRequest(resource, 'delete', name), target.value) : response.problem;
+			if (requestError?.code === 'not-found') {
+				return createObjectChangedError(target.value, 'was deleted');
+			}
+
+			const writeError = requestError ?? (response.ok ? checkDeleteResponse(response.value, connection.server) : null);
+			if (writeError === null) {
+				return ok(null);
+			}
+
+			const isRejected = response.ok && requestError !== null && response.value.status < 500;
+			const isDeletedOrTerminating = (current: JsonValue): boolean => parseLiveObjectMetadata(current)?.uid !== uid || (isApiObject(current) && getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
+			return isWriteOutcomeUnknown(writeError)
+				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current => !isRejected && isDeletedOrTerminating(current) ? ok(null) : null)
+				: {ok: false, problem: writeError};
+		},
+	};
+};

@@ -1,0 +1,160 @@
+import type {Hook, Release} from '../../helm/types.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import {matchesHelmSelector} from '../../release/history/identity.ts';
+import {selectRecordsToPrune} from '../../release/history/revisions.ts';
+import {statusTransitions, type TransitionTarget} from '../../release/history/transitions.ts';
+import type {ReleaseStatus} from '../../release/history/types.ts';
+import {decodeRecord} from '../../release/record/decode-record.ts';
+import {rewriteJson, toGoJson} from '../../release/record/edit-json.ts';
+import {encodeRelease} from '../../release/record/encode.ts';
+import type {Clock} from '../../shared/clock.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import type {MemoryRecordStorage, RecordWrite, RecordWriteResult} from './storage.ts';
+
+export type ReleaseName = {readonly driver: RecordWrite['driver']; readonly namespace: string; readonly name: string};
+
+/** A decoded release together with the Secret or ConfigMap that stores it. */
+export type SimulatedRelease = {
+	readonly object: StoredObject;
+	readonly release: Release;
+	readonly version: number;
+};
+
+export type ReleaseJsonChanges = Parameters<typeof rewriteJson>[1];
+
+/** Limits the decompressed size of a record. Real records are far smaller. */
+const decodeLimits = {maxBytes: 64 * 1024 * 1024};
+
+const systemLabels = new Set(['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt']);
+
+/**
+ * Helm 3's release struct has no `apply_method` field, so it drops the key from every record it writes (verified with
+ * 3.22.0 on a record written by 4.3.1).
+ */
+const removeApplyMethod = (json: string): string => {
+	const {apply_method: _, ...body} = JSON.parse(json) as Readonly<Record<string, JsonValue>>;
+	return toGoJson(body);
+};
+
+/** Returns the user-defined labels, without the system labels that Helm sets on each write. */
+export const getCustomLabels = (object: StoredObject): Readonly<Record<string, string>> => Object.fromEntries(Object.entries(object.labels).filter(([label]) => !systemLabels.has(label)));
+
+/**
+ * Reads and writes the records of one release like Helm's storage drivers (`pkg/storage/driver/{secrets,cfgmaps}.go`).
+ * Reads select `name=X,owner=helm` and skip undecodable records. Writes replace the whole object without a precondition
+ * and take the status label from the body.
+ */
+export const createReleaseRecords = (records: MemoryRecordStorage, clock: Clock, {driver, namespace, name}: ReleaseName, major: number): {
+	/** Whether the release has any record, even an undecodable one. */
+	readonly exist: () => boolean;
+	/** Sorted by the revision in the record body, oldest first. */
+	readonly history: () => readonly SimulatedRelease[];
+	readonly create: (json: string, labels: Readonly<Record<string, string>>) => RecordWriteResult;
+	readonly update: (json: string, labels: Readonly<Record<string, string>>) => RecordWriteResult;
+	readonly remove: (loaded: SimulatedRelease) => void;
+} => {
+	const findRecords = () => records.all().filter(({object}) => object.driver === driver && object.namespace === namespace && matchesHelmSelector(object, name));
+	const getUnixTimestamp = () => String(Math.floor(clock.now() / 1000));
+
+	const buildWrite = (text: string, labels: Readonly<Record<string, string>>): RecordWrite => {
+		const json = major === 3 ? removeApplyMethod(text) : text;
+		const encoded = encodeRelease(json);
+		if (!encoded.ok) {
+			throw new RangeError(`A release record of ${name} would be ${encoded.bytes} bytes, which exceeds the API server's size limit`);
+		}
+
+		const {version, info} = JSON.parse(json) as {readonly version: number; readonly info: {readonly status: string}};
+		return {
+			driver,
+			namespace,
+			name: `sh.helm.release.v1.${name}.v${version}`,
+			labels: {
+				...labels,
+				name,
+				owner: 'helm',
+				status: info.status,
+				version: String(version),
+			},
+			payload: encoded.payload,
+			manager: 'Helm',
+		};
+	};
+
+	return {
+		exist: () => findRecords().length > 0,
+		history: () => findRecords()
+			.flatMap(record => {
+				const {ok, release} = decodeRecord(record, decodeLimits);
+				return ok && release !== null ? [{object: record.object, release, version: release.version ?? 0}] : [];
+			})
+			.toSorted((a, b) => a.version - b.version),
+		create: (json, labels) => records.create(buildWrite(json, {createdAt: getUnixTimestamp(), ...labels})),
+		update: (json, labels) => records.replace(buildWrite(json, {modifiedAt: getUnixTimestamp(), ...labels})),
+		remove({object}) {
+			records.remove(object);
+		},
+	};
+};
+
+/** Sets fields of a release's JSON by dotted path, adding any that are missing. */
+export const setReleaseFields = (json: string, changes: Readonly<Record<string, JsonValue>>): string => rewriteJson(json, Object.entries(changes).map(([path, value]) => ({path: path.split('.'), value})));
+
+/** Selects the records that Helm deletes to stay within `--history-max` before it writes a new one. */
+export const selectReleasesToPrune = (history: readonly SimulatedRelease[], historyMax: number): readonly SimulatedRelease[] => selectRecordsToPrune(history, historyMax, ({object}) => object.labels['status'] === 'deployed');
+
+const hookDurationMs = 1100;
+
+type HookContext = {
+	readonly hooks: readonly Hook[];
+	readonly clock: Clock;
+	readonly signal: AbortSignal;
+	readonly save: (json: string) => void;
+};
+
+/**
+ * Simulates the hooks of an event in Helm's order (by weight, then name) and returns the updated release JSON.
+ * Helm saves the record with the hook `Running` before each hook, but persists `Succeeded` only with the next write
+ * (verified with 3.22.0 and 4.3.1). An interruption leaves the hook `Running`.
+ */
+export const runHooks = async (event: string, body: string, context: HookContext): Promise<string> => {
+	const ordered = context.hooks
+		.map((hook, index) => ({hook, index}))
+		.filter(({hook}) => hook.events.includes(event))
+		.toSorted((a, b) => a.hook.weight === b.hook.weight ? (a.hook.name < b.hook.name ? -1 : 1) : a.hook.weight - b.hook.weight);
+	let json = body;
+	const setLastRun = (index: number, lastRun: JsonValue): void => {
+		const {hooks} = JSON.parse(json) as {readonly hooks: ReadonlyArray<Readonly<Record<string, JsonValue>>>};
+		json = setReleaseFields(json, {hooks: hooks.map((hook, position) => position === index ? {...hook, last_run: lastRun} : hook)});
+	};
+
+	for (const {index} of ordered) {
+		if (context.signal.aborted) {
+			return json;
+		}
+
+		const startedAt = new Date(context.clock.now()).toISOString();
+		setLastRun(index, {started_at: startedAt, phase: 'Running'});
+		context.save(json);
+		await context.clock.sleep(hookDurationMs, context.signal);
+		if (context.signal.aborted) {
+			return json;
+		}
+
+		setLastRun(index, {started_at: startedAt, completed_at: new Date(context.clock.now()).toISOString(), phase: 'Succeeded'});
+	}
+
+	return json;
+};
+
+/**
+ * Returns a function that checks a status change against Helm's known transitions. An unknown transition is a bug in
+ * the simulation, so it throws.
+ */
+export const createTransitionCheck = (operation: 'rollback' | 'uninstall') => (record: TransitionTarget, from: ReleaseStatus, to: ReleaseStatus): ReleaseStatus => {
+	const isKnown = statusTransitions.some(candidate => candidate.operation === operation && candidate.record === record && candidate.from === from && candidate.to === to);
+	if (!isKnown) {
+		throw new Error(`Invalid status transition for ${operation}: ${from} to ${to}`);
+	}
+
+	return to;
+};

@@ -1,0 +1,266 @@
+import {createHash, createHmac} from 'node:crypto';
+import type {Release} from '../helm/types.ts';
+import type {JsonValue} from '../shared/json.ts';
+import {stripControlCharacters, type SafeText} from '../shared/safe-text.ts';
+import {collectSecretsAndNames, extractNestedSecrets, findSecretOnlyValues, type SecretsAndNames} from './collect-secrets.ts';
+import {createRedactionEngine, splitAtDocumentMarkers} from './documents.ts';
+import {createSecretIndex} from './known-values.ts';
+import {createNameAllowlist, fingerprintPattern} from './plain-values.ts';
+import {buildJsonTree} from './tree.ts';
+import type {Redactor, RedactorUpdate} from './types.ts';
+import {parseYamlTree} from './yaml-tree.ts';
+
+/**
+ * Memoizes recent results of a pure string function. The UI redraws the same lines, and revisions share most of their
+ * documents.
+ */
+type StringCache = {
+	readonly get: (text: string, compute: (text: string) => string) => string;
+	readonly clear: () => void;
+};
+
+/** Keeps at most twice `count` results, and skips inputs of more than `longest` UTF-16 code units. */
+const createStringCache = ({count, longest}: {readonly count: number; readonly longest: number}): StringCache => {
+	let currentGeneration = new Map<string, string>();
+	let previousGeneration = new Map<string, string>();
+	return {
+		get(text, compute) {
+			const result = currentGeneration.get(text) ?? previousGeneration.get(text) ?? compute(text);
+			if (text.length > longest || currentGeneration.has(text)) {
+				return result;
+			}
+
+			if (currentGeneration.size >= count) {
+				previousGeneration = currentGeneration;
+				currentGeneration = new Map();
+			}
+
+			currentGeneration.set(text, result);
+			return result;
+		},
+		clear() {
+			currentGeneration.clear();
+			previousGeneration.clear();
+		},
+	};
+};
+
+/** Lengths in hex digits. The longer ones are used only to resolve a collision. */
+const fingerprintDigitCounts = [4, 6, 8, 16] as const;
+
+/** The session's HMAC key, or a function that creates it on first use. */
+type FingerprintKey = Uint8Array | (() => Uint8Array);
+
+/**
+ * Creates a function that fingerprints secrets with HMAC-SHA256, truncated to four hex digits.
+ * A fingerprint cannot be brute-forced without the key and does not reveal the secret's length. A collision adds
+ * digits, so equal fingerprints mean equal values.
+ */
+export const createFingerprinter = (key: FingerprintKey, onNew?: (secret: string) => void): ((secret: string) => string) => {
+	const cache = new Map<string, string>();
+	const digestsByPrefix = new Map<string, string>();
+	return secret => {
+		const cached = cache.get(secret);
+		if (cached !== undefined) {
+			return cached;
+		}
+
+		const digest = createHmac('sha256', typeof key === 'function' ? key() : key).update(secret, 'utf8').digest('hex');
+		const length = fingerprintDigitCounts.find(count => (digestsByPrefix.get(digest.slice(0, count)) ?? digest) === digest) ?? digest.length;
+		const digits = digest.slice(0, length);
+		digestsByPrefix.set(digits, digest);
+		if (cache.size > 20_000) {
+			cache.clear();
+		}
+
+		const fingerprint = `⟨#${digits}⟩`;
+		cache.set(secret, fingerprint);
+		onNew?.(secret);
+		return fingerprint;
+	};
+};
+
+/** Identifies documents that were already scanned, since revisions of a release are mostly identical. */
+const hashDocument = (text: string): string => createHash('sha1').update(text).digest('base64');
+
+const toPathValueKey = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
+
+/**
+ * `key` is the session's random fingerprint key, at least 16 bytes. Tests and the demo pass a fixed key to keep
+ * fingerprints stable.
+ */
+export const createRedactor = (key: FingerprintKey): Redactor => {
+	const knownSecrets = createSecretIndex();
+	const allowedNames = createNameAllowlist();
+	let resolvedKey: Uint8Array | undefined;
+	const getKey = (): Uint8Array => {
+		resolvedKey ??= typeof key === 'function' ? key() : key;
+		return resolvedKey;
+	};
+
+	const unsynced: RedactorUpdate[] = [];
+	// Fingerprints are synced too, because their length depends on earlier collisions.
+	const fingerprints = createFingerprinter(getKey, secret => {
+		unsynced.push(['fingerprint', secret]);
+	});
+	const fingerprint = (secret: string): string => fingerprints(knownSecrets.canonical(secret));
+	const textCache = createStringCache({count: 4000, longest: 4096});
+	const documentCache = createStringCache({count: 500, longest: 4_000_000});
+	/** Redacted JSON, keyed by the original value and its path. */
+	let jsonCache = new WeakMap<object, Map<string, JsonValue>>();
+	const scannedDigests = new Set<string>();
+	const scannedObjects = new WeakSet<object>();
+
+	/** Clears the caches, because a new secret or name can change earlier results. */
+	const recordUpdate = (update: RedactorUpdate, isNew: boolean): void => {
+		if (!isNew) {
+			return;
+		}
+
+		unsynced.push(update);
+		textCache.clear();
+		documentCache.clear();
+		jsonCache = new WeakMap();
+	};
+
+	const harmlessValues = new Set<string>();
+	const markHarmless = (text: string): void => {
+		recordUpdate(['harmless', text], harmlessValues.size !== harmlessValues.add(text).size);
+	};
+
+	/** Values that are rendered only into Secrets, keyed by `toPathValueKey`. */
+	const secretOnly = new Set<string>();
+	const isSecretOnly = (path: readonly string[], text: string): boolean => secretOnly.size > 0 && secretOnly.has(toPathValueKey(path, text));
+	const addSecretOnly = (entry: string): void => {
+		recordUpdate(['secretOnly', entry], secretOnly.size !== secretOnly.add(entry).size);
+	};
+
+	const engine = createRedactionEngine({known: knownSecrets, kept: allowedNames, isSecretOnly, isKnownHarmless: text => harmlessValues.has(text), markHarmless}, fingerprint);
+
+	const keep = (name: string): void => {
+		recordUpdate(['name', name], allowedNames.add(name));
+	};
+
+	const addSecret = (secret: string): void => {
+		recordUpdate(['secret', secret], !fingerprintPattern.test(secret) && knownSecrets.add(secret));
+	};
+
+	const learn = (value: string): void => {
+		for (const secret of [value, ...extractNestedSecrets(value)]) {
+			addSecret(secret);
+		}
+	};
+
+	function addSecretsAndNames({secrets, names}: SecretsAndNames): void {
+		for (const name of names) {
+			keep(name);
+		}
+
+		for (const secret of secrets) {
+			addSecret(secret);
+		}
+	}
+
+	function learnDocument(document: string): void {
+		const {documents: trees} = parseYamlTree(document);
+		for (const tree of trees) {
+			addSecretsAndNames(collectSecretsAndNames(tree, allowedNames.has));
+		}
+	}
+
+	function learnYaml(text: string): void {
+		for (const document of splitAtDocumentMarkers(text)) {
+			const digest = hashDocument(document);
+			if (scannedDigests.has(digest)) {
+				continue;
+			}
+
+			learnDocument(document);
+			scannedDigests.add(digest);
+		}
+	}
+
+	function learnJson(value: JsonValue): void {
+		const part = typeof value === 'object' ? value : null;
+		if (part !== null && scannedObjects.has(part)) {
+			return;
+		}
+
+		addSecretsAndNames(collectSecretsAndNames(buildJsonTree(value), allowedNames.has));
+		if (part !== null) {
+			scannedObjects.add(part);
+		}
+	}
+
+	function learnRelease(release: Release): void {
+		for (const name of [release.name, release.namespace, release.chart.name]) {
+			if (name !== null) {
+				keep(name);
+			}
+		}
+
+		learnYaml(release.manifest);
+		for (const hook of release.hooks) {
+			keep(hook.name);
+			learnYaml(hook.manifest);
+		}
+
+		learnJson(release.config);
+		learnJson(release.chartValues);
+		for (const {path, text, isDistinctive} of findSecretOnlyValues(release)) {
+			addSecretOnly(toPathValueKey(path, text));
+			if (isDistinctive) {
+				addSecret(text);
+			}
+		}
+	}
+
+	function redactYamlCached(text: string): string {
+		let redacted = '';
+		for (const document of splitAtDocumentMarkers(text)) {
+			redacted += documentCache.get(document, engine.yaml);
+		}
+
+		return redacted;
+	}
+
+	function redactJsonCached(value: JsonValue, path: readonly string[]): JsonValue {
+		if (typeof value !== 'object' || value === null) {
+			return engine.json(value, path);
+		}
+
+		const pathKey = path.join('\n');
+		const cached = jsonCache.get(value)?.get(pathKey);
+		if (cached !== undefined) {
+			return cached;
+		}
+
+		const result = engine.json(value, path);
+		jsonCache.set(value, (jsonCache.get(value) ?? new Map<string, JsonValue>()).set(pathKey, result));
+		return result;
+	}
+
+	return {
+		learnRelease,
+		learnJson,
+		learn,
+		keep,
+		text: text => textCache.get(text, raw => engine.text(stripControlCharacters(raw))) as SafeText,
+		yaml: redactYamlCached,
+		json: (value, path = []) => redactJsonCached(value, path),
+		fingerprint,
+		sync: {
+			key: getKey,
+			take: () => unsynced.splice(0),
+			apply(updates) {
+				const handlers = {secret: addSecret, secretOnly: addSecretOnly, name: keep, harmless: markHarmless, fingerprint: fingerprints};
+				const {length} = unsynced;
+				for (const [kind, value] of updates) {
+					handlers[kind](value);
+				}
+
+				unsynced.length = length;
+			},
+		},
+	};
+};

@@ -1,0 +1,75 @@
+/** Writes the contents of a release record to a directory, for `decode --extract`. */
+import {Buffer} from 'node:buffer';
+import {mkdir, readdir, writeFile} from 'node:fs/promises';
+import path from 'node:path';
+import type {Release} from '../helm/types.ts';
+import {describeFileError, getFileErrorCode} from '../shared/files.ts';
+import {isList, isMapping, parseJson, truncateToDisplayDepth, type JsonValue, type Mapping} from '../shared/json.ts';
+import {printYaml} from '../shared/print-yaml.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+
+type ExtractedFile = readonly [name: string, content: string | Uint8Array];
+
+/** `skipped` are chart files whose names are unsafe or collide with another file. */
+type Extraction = {readonly written: readonly string[]; readonly skipped: readonly string[]};
+
+const asMapping = (value: JsonValue = null): Mapping => isMapping(value) ? value : {};
+
+const listChartFiles = (release: Release): readonly ExtractedFile[] => {
+	const {metadata = null, lock = null, schema, templates = null, files = null} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
+	const stored = [templates, files].flatMap(list => isList(list) ? list : []).map(file => asMapping(file));
+	return [
+		...metadata === null ? [] : [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const],
+		...lock === null ? [] : [['Chart.lock', printYaml(lock)] as const],
+		...typeof schema === 'string' ? [['values.schema.json', Buffer.from(schema, 'base64')] as const] : [],
+		...stored.map(({name, data}) => [typeof name === 'string' ? name : '', Buffer.from(typeof data === 'string' ? data : '', 'base64')] as const),
+	];
+};
+
+const listFilesToExtract = (release: Release): readonly ExtractedFile[] => [
+	['values.yaml', printYaml(release.config)],
+	['manifest.yaml', release.manifest],
+	...release.hooks.length === 0 ? [] : [['hooks.yaml', release.hooks.map(hook => `---\n# Source: ${hook.path}\n${hook.manifest}\n`).join('')] as const],
+	...release.notes === null ? [] : [['NOTES.txt', release.notes] as const],
+	...listChartFiles(release).map(([name, content]) => [`chart/${name}`, content] as const),
+];
+
+/** Chart file names are untrusted: anyone who can write the Secret controls them. */
+const isSafeFileName = (name: string): boolean => !/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
+
+/** Returns false if the name collides with a file that was already written, or is too long. */
+const writeNewFile = async (target: string, content: string | Uint8Array): Promise<boolean> => {
+	try {
+		await mkdir(path.dirname(target), {recursive: true, mode: 0o700});
+		await writeFile(target, content, {flag: 'wx', mode: 0o600});
+		return true;
+	} catch (error) {
+		if (['EEXIST', 'ENOTDIR', 'ENAMETOOLONG'].includes(getFileErrorCode(error) ?? '')) {
+			return false;
+		}
+
+		throw error;
+	}
+};
+
+/** The directory must be new or empty, so that nothing is overwritten and no symbolic link leads out of it. */
+export const extractReleaseToDirectory = async (release: Release, directory: string): Promise<Result<Extraction>> => {
+	const written: string[] = [];
+	const skipped: string[] = [];
+	try {
+		await mkdir(directory, {recursive: true, mode: 0o700});
+		const existing = await readdir(directory);
+		if (existing.length > 0) {
+			return fail('usage', `Cannot extract to ${directory}: it is not empty.`, 'Choose a new or empty directory.');
+		}
+
+		for (const [name, content] of listFilesToExtract(release)) {
+			const isWritten = isSafeFileName(name) && await writeNewFile(path.join(directory, name), content);
+			(isWritten ? written : skipped).push(name);
+		}
+	} catch (error) {
+		return fail('usage', `Cannot extract to ${directory}: ${describeFileError(error)}.`, 'Choose a new or empty directory that you can write to.');
+	}
+
+	return ok({written, skipped});
+};

@@ -1,0 +1,229 @@
+import type {StorageDriver, StoredObject} from '../../kubernetes/object-metadata.ts';
+import {chainComparisons, compareText, formatNumberRanges} from '../../shared/format.ts';
+import {formatApiTimestamp, parseTimestamp} from '../../shared/time.ts';
+import {isHelm2Record, parseRecordName} from '../record/storage-object.ts';
+import {getLabelStatus, getRecordReleaseName, getRecordRevision, getRevisionFromMetadata, matchesHelmSelector} from './identity.ts';
+import {isPending, isReleaseStatus} from './status.ts';
+import {exceedsStaleThreshold, type LockClock} from './timeout.ts';
+import type {ReleaseRecord, ReleaseRow} from './types.ts';
+import {getLastFieldManager, getLastModifiedTime} from './writers.ts';
+
+/** The records of one release, identified by namespace, name and storage driver. */
+type ReleaseRecordGroup = {
+	readonly namespace: string | null;
+	readonly name: string;
+	readonly driver: StorageDriver;
+	readonly records: readonly ReleaseRecord[];
+};
+
+type ReleaseRowError = ReleaseRow['faults'][number];
+
+const createReleaseRowError = (code: string, message: string): ReleaseRowError => ({code, message});
+
+/** Helm 3 and 4 set this type on their Secrets but ignore it when reading. */
+const expectedSecretType = 'helm.sh/release.v1';
+
+const findRecordMetadataErrors = (object: StoredObject, isBodyLoaded: boolean): readonly ReleaseRowError[] => {
+	const {name, version, owner} = object.labels;
+	const parsed = parseRecordName(object.name);
+	const status = getLabelStatus(object);
+	// If the body is loaded, the decoder has already compared it with the labels and object name.
+	const labelErrors = parsed === null || isBodyLoaded
+		? []
+		: [
+			...(name !== undefined && name !== parsed.release ? [createReleaseRowError('label-mismatch', `label name=${name} does not match ${object.name}`)] : []),
+			...(version !== undefined && version !== String(parsed.revision) ? [createReleaseRowError('label-mismatch', `label version=${version} does not match ${object.name}`)] : []),
+		];
+	return [
+		...(parsed === null ? [createReleaseRowError('foreign-name', `${object.name} is not a valid release record name`)] : []),
+		...(object.type !== null && object.type !== expectedSecretType ? [createReleaseRowError('foreign-type', `type ${object.type} instead of ${expectedSecretType}`)] : []),
+		...(owner === 'helm' ? [] : [createReleaseRowError('label-mismatch', 'missing owner=helm label: Helm ignores this record')]),
+		...(name === undefined ? [createReleaseRowError('label-mismatch', 'missing name label: Helm cannot find this record')] : []),
+		...labelErrors,
+		...(status === null ? [createReleaseRowError('unknown-status', 'missing status label')] : []),
+		...(status !== null && (!isReleaseStatus(status) || status === 'unknown') ? [createReleaseRowError('unknown-status', `status ${status} is not a valid Helm status`)] : []),
+	];
+};
+
+const findRecordBodyErrors = ({decoded}: ReleaseRecord): readonly ReleaseRowError[] => decoded === null
+	? []
+	: [
+		...(decoded.fault === null ? [] : [createReleaseRowError(decoded.fault.code, decoded.fault.message)]),
+		...decoded.mismatches.map(({field, body, label, object}) => object !== null && body !== null && object !== body && field !== 'status'
+			? createReleaseRowError('elsewhere', `${field} is ${body} in the body and ${object} in the metadata`)
+			: createReleaseRowError('label-mismatch', `${field} is ${body ?? 'missing'} in the body and ${label ?? 'missing'} in the label`)),
+	];
+
+const findMultipleDeployedLabels = ({records}: ReleaseRecordGroup): readonly ReleaseRowError[] => {
+	const deployed = records.filter(({object}) => object.labels['owner'] === 'helm' && object.labels['status'] === 'deployed').map(({object}) => getRevisionFromMetadata(object) ?? 0);
+	return deployed.length < 2 ? [] : [createReleaseRowError('several-deployed', `revisions ${formatNumberRanges(deployed)} are marked deployed`)];
+};
+
+const deduplicateRowErrors = (errors: readonly ReleaseRowError[]): readonly ReleaseRowError[] => new Map(errors.map(error => [`${error.code} ${error.message}`, error])).values().toArray();
+
+/** Returns the errors in the latest record, and label conflicts across all records of the release. */
+const findReleaseRowErrors = (group: ReleaseRecordGroup, newest: ReleaseRecord): readonly ReleaseRowError[] => isHelm2Record(newest.object) ? [createReleaseRowError('helm2', 'Helm 2 (Tiller) record: Helm 3 and 4 cannot read it')] : deduplicateRowErrors([...findRecordBodyErrors(newest), ...findRecordMetadataErrors(newest.object, (newest.decoded?.release ?? null) !== null), ...findMultipleDeployedLabels(group)]);
+
+/**
+ * Based only on the latest record: `broken` needs attention, `running` may have an operation in progress, `fine` is
+ * deployed, and `gone` was uninstalled with `--keep-history`.
+ */
+export type Urgency = 'broken' | 'running' | 'fine' | 'gone';
+
+const urgencySortOrder: readonly Urgency[] = ['broken', 'running', 'fine', 'gone'];
+
+/** These errors do not make a release count as broken. */
+const informationalErrorCodes = new Set(['helm2']);
+
+/**
+ * A pending or uninstalling release counts as running until the stale threshold has passed since its creation (for
+ * `uninstalling`, since its last change). If its age is unknown, it counts as broken.
+ */
+export const getReleaseUrgency = (row: ReleaseRow, clock: LockClock): Urgency => {
+	if (row.faults.some(({code}) => !informationalErrorCodes.has(code))) {
+		return 'broken';
+	}
+
+	if (isPending(row.status) || row.status === 'uninstalling') {
+		const since = row.status === 'uninstalling' ? row.updated : row.created;
+		return exceedsStaleThreshold(parseTimestamp(since), clock) === false ? 'running' : 'broken';
+	}
+
+	if (row.status === 'uninstalled') {
+		return 'gone';
+	}
+
+	return row.status === 'deployed' ? 'fine' : 'broken';
+};
+
+const statusSortWeights: Readonly<Record<string, number>> = {
+	'pending-upgrade': 0,
+	'pending-rollback': 1,
+	'pending-install': 2,
+	failed: 3,
+	uninstalling: 5,
+};
+
+/** Orders broken releases: pending, failed, unreadable, uninstalling, then deployed. */
+const getStatusSortWeight = (row: ReleaseRow): number => statusSortWeights[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
+
+/** Breaks ties by status, namespace and name, so the order is deterministic. */
+export const sortByUrgency = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] => rows
+	.map(row => ({row, urgency: urgencySortOrder.indexOf(getReleaseUrgency(row, clock)), weight: getStatusSortWeight(row)}))
+	.toSorted((a, b) => chainComparisons(
+		a.urgency - b.urgency,
+		a.urgency === 0 ? a.weight - b.weight : 0,
+		compareText(a.row.namespace ?? '', b.row.namespace ?? ''),
+		compareText(a.row.name, b.row.name),
+		compareText(a.row.driver, b.row.driver),
+	))
+	.map(({row}) => row);
+
+type MutableRecordGroup = ReleaseRecordGroup & {readonly records: ReleaseRecord[]};
+
+const getOrCreateNestedMap = <Key, Inner, Value>(tree: Map<Key, Map<Inner, Value>>, key: Key): Map<Inner, Value> => {
+	const inner = tree.get(key) ?? new Map<Inner, Value>();
+	tree.set(key, inner);
+	return inner;
+};
+
+/**
+ * Groups records by driver, namespace and release name in one pass. Nested maps avoid building and hashing a composite
+ * key for every record in a large cluster.
+ */
+export const groupRecordsByRelease = (records: readonly ReleaseRecord[]): readonly ReleaseRecordGroup[] => {
+	const tree = new Map<ReleaseRecordGroup['driver'], Map<string | null, Map<string, MutableRecordGroup>>>();
+	const groups: ReleaseRecordGroup[] = [];
+	for (const record of records) {
+		const {namespace, driver} = record.object;
+		const name = getRecordReleaseName(record.object);
+		const groupsByName = getOrCreateNestedMap(getOrCreateNestedMap(tree, driver), namespace);
+		const group = groupsByName.get(name);
+		if (group === undefined) {
+			const newGroup = {namespace, name, driver, records: [record]};
+			groupsByName.set(name, newGroup);
+			groups.push(newGroup);
+		} else {
+			group.records.push(record);
+		}
+	}
+
+	return groups;
+};
+
+/** Returns the record with the highest revision, breaking ties by creation time. */
+const findNewestRecord = (records: readonly ReleaseRecord[]): ReleaseRecord => {
+	let newest = records[0]!;
+	let highest = getRecordRevision(newest) ?? -1;
+	for (const record of records) {
+		const revision = getRecordRevision(record) ?? -1;
+		if (!(revision > highest || (revision === highest && (record.object.createdAt ?? '') > (newest.object.createdAt ?? '')))) {
+			continue;
+		}
+
+		newest = record;
+		highest = revision;
+	}
+
+	return newest;
+};
+
+/** Returns the newest earlier revision labeled deployed or superseded, the best estimate without decoding records. */
+const estimateLastGoodRevision = ({records, name}: ReleaseRecordGroup, revision: number | null): number | null => {
+	let best: number | null = null;
+	for (const {object} of records) {
+		const status = matchesHelmSelector(object, name) ? getLabelStatus(object) : null;
+		const number = status === 'deployed' || status === 'superseded' ? getRevisionFromMetadata(object) : null;
+		if (number !== null && revision !== null && number < revision && (best === null || number > best)) {
+			best = number;
+		}
+	}
+
+	return best;
+};
+
+/** Builds a release list row from the latest record, using its body if loaded and its labels otherwise. */
+export const buildReleaseRow = (group: ReleaseRecordGroup): ReleaseRow => {
+	const newest = findNewestRecord(group.records);
+	const {object, decoded} = newest;
+	const release = decoded?.release ?? null;
+	const revision = getRecordRevision(newest);
+	return {
+		namespace: group.namespace,
+		name: group.name,
+		driver: group.driver,
+		revision,
+		status: release?.status ?? getLabelStatus(object),
+		updated: formatApiTimestamp(getLastModifiedTime(object) ?? parseTimestamp(release?.lastDeployed ?? null)),
+		created: formatApiTimestamp(parseTimestamp(object.createdAt)),
+		source: decoded?.ok === true ? 'record' : 'label',
+		writer: getLastFieldManager(object)?.manager ?? null,
+		revisions: group.records.length,
+		chart: release?.chart.name ?? null,
+		chartVersion: release?.chart.version ?? null,
+		appVersion: release?.chart.appVersion ?? null,
+		description: release?.description ?? null,
+		faults: findReleaseRowErrors(group, newest),
+		lastGood: estimateLastGoodRevision(group, revision),
+		newest,
+	};
+};
+
+/** Without the current time, every pending release is treated as needing attention. */
+const unknownClock: LockClock = {now: null, nowIsFloor: true, staleAfter: 0};
+
+/**
+ * Builds the release list, most urgent first. Mislabeled, undecodable and Helm 2 records are listed with their errors.
+ * Given a clock, operations that may still be running sort after broken releases.
+ */
+export const buildReleaseRows = (records: readonly ReleaseRecord[], clock: LockClock = unknownClock): readonly ReleaseRow[] => sortByUrgency(groupRecordsByRelease(records).map(group => buildReleaseRow(group)), clock);
+
+export const getReleaseSearchText = (row: ReleaseRow): string => [`${row.namespace ?? ''}/${row.name}`, row.status, row.chart, row.chartVersion, row.description, ...row.faults.map(({message}) => message)].join('\n').toLowerCase();
+
+export const splitFilterTerms = (filter: string): readonly string[] => filter.toLowerCase().split(/\s+/v);
+
+/** Checks that every search term occurs in the row, ignoring case. */
+export const matchesReleaseFilter = (row: ReleaseRow, filter: string): boolean => {
+	const text = getReleaseSearchText(row);
+	return splitFilterTerms(filter).every(term => text.includes(term));
+};

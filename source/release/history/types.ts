@@ -1,0 +1,119 @@
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {DecodedRecord, DecodeError, RecordMismatch} from '../record/types.ts';
+
+/** Helm's release statuses (`pkg/release/status.go`). */
+export type ReleaseStatus = 'unknown' | 'deployed' | 'uninstalled' | 'superseded' | 'failed' | 'uninstalling' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
+
+export type ReleaseRecord = {
+	readonly object: StoredObject;
+	/** Null until the body is loaded. */
+	readonly decoded: DecodedRecord | null;
+};
+
+/** Identifies a release by the namespace of its records and the release name in their labels or object names. */
+export type ReleaseReference = {
+	readonly namespace: string | null;
+	readonly name: string;
+	readonly revision: number | null;
+	readonly driver: 'secret' | 'configmap' | 'sql';
+};
+
+export type AnomalyCode =
+	| 'label-mismatch' // Body, label or object name disagree
+	| 'several-deployed'
+	| 'none-deployed'
+	| 'gap'
+	| 'impossible-transition'
+	| 'newest-undecodable'
+	| 'undecodable' // An older record that Helm skips
+	| 'restored-copy' // Creation order contradicts `last_deployed`
+	| 'elsewhere' // The object's namespace or name does not match the body
+	| 'uninstalling-left-behind'
+	| 'size-near-limit'
+	| 'duplicate-revision' // Two records contain the same revision
+	| 'unknown-status'
+	| 'no-info';
+
+/** A state in a release history that Helm could not have produced, or that will cause a failure later. */
+export type Anomaly = {
+	readonly code: AnomalyCode;
+	readonly revisions: readonly number[];
+	readonly message: string;
+};
+
+/** An interrupted `pending-*` revision that no longer locks the release, because revision `releasedBy` followed it. */
+type AbandonedPendingRevision = {readonly releasedBy: number};
+
+export type Revision = {
+	/** Taken from the body, falling back to the label and then the object name. */
+	readonly revision: number | null;
+	/** Taken from the body, falling back to the label. */
+	readonly status: ReleaseStatus | string | null;
+	readonly statusSource: 'body' | 'label';
+	readonly description: string | null;
+	readonly chart: string | null;
+	readonly chartVersion: string | null;
+	readonly appVersion: string | null;
+	readonly applyMethod: string | null;
+	/** The record's `creationTimestamp`, falling back to `last_deployed`. RFC 3339 in UTC. */
+	readonly created: string | null;
+	/** The duration of the operation in seconds, or null if unknown. */
+	readonly took: number | null;
+	/** The field manager that wrote last (`Helm` for Helm itself). */
+	readonly writer: string | null;
+	/** Null if the status and description are inconclusive or the body is not loaded. */
+	readonly completed: boolean | null;
+	/** Set if this is an abandoned pending revision. */
+	readonly scar: AbandonedPendingRevision | null;
+	/** The decode error, if any. */
+	readonly fault: DecodeError | null;
+	readonly mismatches: readonly RecordMismatch[];
+	readonly record: ReleaseRecord;
+};
+
+export type LockVerdict = 'held' | 'stale' | 'final-write-lost' | 'cannot-tell' | 'none';
+
+/** A pending latest revision, and the verdict on whether its operation is still running. */
+export type Lock = {
+	readonly revision: number;
+	readonly verdict: LockVerdict;
+	/** Server-side creation time of the pending record. */
+	readonly since: string | null;
+	readonly reasons: readonly string[];
+};
+
+/** A release's revisions, newest first, including those that Helm cannot read. */
+export type History = {
+	/** Set for files that a user saved, where a missing revision may still exist in the cluster. */
+	readonly mayBePartial?: true;
+	readonly release: ReleaseReference;
+	readonly revisions: readonly Revision[];
+	/** As seen by Helm: the highest decodable revision, and the highest one labeled deployed. */
+	readonly believed: {readonly last: number | null; readonly deployed: number | null};
+	readonly anomalies: readonly Anomaly[];
+	/** True if all record bodies are loaded. */
+	readonly complete: boolean;
+};
+
+/** One row of the release list. `source` says whether the status comes from the label or the decoded record. */
+export type ReleaseRow = {
+	readonly namespace: string | null;
+	readonly name: string;
+	readonly driver: 'secret' | 'configmap' | 'sql';
+	readonly revision: number | null;
+	readonly status: ReleaseStatus | string | null;
+	/** The latest record's most recent managedFields or creation time. RFC 3339 in UTC. */
+	readonly updated: string | null;
+	readonly created: string | null;
+	readonly source: 'label' | 'record';
+	readonly writer: string | null;
+	readonly revisions: number;
+	readonly chart: string | null;
+	readonly chartVersion: string | null;
+	readonly appVersion: string | null;
+	readonly description: string | null;
+	readonly faults: ReadonlyArray<{readonly code: string; readonly message: string}>;
+	/** The newest earlier revision labeled deployed or superseded, if any. */
+	readonly lastGood: number | null;
+	readonly newest: ReleaseRecord;
+};

@@ -1,0 +1,205 @@
+/** The one reader behind `decode` and `--from`: finds the release records and other objects in the bytes of a file. */
+import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {formatBytes} from '../../shared/format.ts';
+import {decodeTextFile} from '../../shared/read-input.ts';
+import {fail, type AppError} from '../../shared/result.ts';
+import {diagnoseInvalidJson} from '../record/decode-errors.ts';
+import type {DecodeLimits} from '../record/decode-payload.ts';
+import {gunzip, hasGzipMagic} from '../record/gzip.ts';
+import {readArchive, type Archive} from './archive.ts';
+import {decodeBarePayload, isReleaseJson, readBareRecords, type BareRecord} from './bare-payload.ts';
+import {findSections, type InputSection} from './pasted-text.ts';
+import {countLineBreaks, parseDumpSections, type DumpParseError, type NonRecordObject} from './read-objects.ts';
+
+/** Half of the longest string that Node can hold. */
+export const maxInputBytes = 256 * 1024 * 1024;
+const maxInputLines = 8_000_000;
+const maxArchiveDepth = 4;
+const maxListedFiles = 20;
+
+/** `maxBytes` bounds one record. `maxInputBytes` bounds everything that is decompressed from one file. */
+export type InputLimits = DecodeLimits & {readonly maxInputBytes?: number};
+
+/** `text` and `binary` contain neither objects nor payloads. */
+type InputKind = 'empty' | 'objects' | 'payload' | 'text' | 'binary';
+
+export type ParsedInput = {
+	readonly kind: InputKind;
+	/** Secrets and ConfigMaps, not yet decoded. */
+	readonly records: readonly StoredRecord[];
+	/** Payloads without their Secret. They are decoded at once, because only the body names the release. */
+	readonly bare: readonly BareRecord[];
+	readonly others: readonly NonRecordObject[];
+	/** Documents with syntax errors. */
+	readonly faults: ReadonlyArray<DumpParseError & {readonly file: string}>;
+	/** Exceeded limits, damaged archives, and command output that is known to contain no payload. */
+	readonly problems: readonly AppError[];
+	/** What was stripped or skipped. */
+	readonly notes: readonly string[];
+};
+
+/** `budget` is shared by all levels of an archive, so that nesting cannot multiply the limit. */
+type InputParseContext = {readonly name: string; readonly limits: InputLimits; readonly depth: number; readonly budget: {bytes: number}};
+
+export const saveRecordsHint = 'Save the records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.';
+
+export const describeSkippedFiles = (names: readonly string[]): readonly string[] => {
+	const more = names.length > maxListedFiles ? ` and ${names.length - maxListedFiles} more` : '';
+	return names.length === 0 ? [] : [`Skipped (no Helm records or Kubernetes objects): ${names.slice(0, maxListedFiles).join(', ')}${more}.`];
+};
+
+export const hasContent = ({kind}: ParsedInput): boolean => kind === 'objects' || kind === 'payload';
+
+const createEmptyInput = (kind: InputKind): ParsedInput => ({kind, records: [], bare: [], others: [], faults: [], problems: [], notes: []});
+
+const rejectInput = (message: string, hint = saveRecordsHint): ParsedInput => ({...createEmptyInput('binary'), problems: [fail('input-unreadable', message, hint).problem]});
+
+const rejectOversizedInput = ({name, limits}: InputParseContext): ParsedInput => rejectInput(
+	`${name} decompresses to more than ${formatBytes(limits.maxInputBytes ?? maxInputBytes)}, the limit for one input.`,
+	'Unpack it and open the folder with --from, or save one namespace at a time.',
+);
+
+const outputsWithoutPayload: ReadonlyArray<readonly [command: string, pattern: RegExp]> = [
+	['kubectl describe', /^[\t ]*Name: +\S+\s+Namespace: /mv],
+	['kubectl get', /\bNAME +(?:TYPE +)?DATA +AGE|^secret\/sh\.helm\./mv],
+	['helm history', /\bREVISION\s+UPDATED\s+STATUS\s+CHART\s+APP VERSION\s+DESCRIPTION|\[\s*\{\s*"revision":|^- app_version:.*\n.*\n {2}description:/mv],
+	['helm list', /\bNAME\s+NAMESPACE\s+REVISION|"app_version":|^- app_version:/mv],
+	['helm status', /^[\t ]*LAST DEPLOYED: /mv],
+	['helm get values', /^(?:USER-SUPPLIED|COMPUTED) VALUES:/mv],
+	['helm get metadata', /^DEPLOYED_AT: |"deployedAt":/mv],
+];
+
+const parseInputText = (text: string, {name, limits}: InputParseContext): ParsedInput => {
+	if (text.trim() === '') {
+		return createEmptyInput('empty');
+	}
+
+	if (countLineBreaks(text) > maxInputLines) {
+		return rejectInput(`${name} has more than ${maxInputLines} lines, the limit for one input.`);
+	}
+
+	const {sections, stripped} = findSections(text);
+	const documents: InputSection[] = [];
+	const bare: BareRecord[] = [];
+	for (const section of sections) {
+		const found = readBareRecords(section.text, `${name}:${section.line}`, limits);
+		bare.push(...found);
+		if (found.length === 0) {
+			documents.push(section);
+		}
+	}
+
+	// A payload that is not gzip has no recognizable prefix, so it is accepted only as the whole input.
+	const wholeInputRecords = sections.length === 0 ? readBareRecords(text, name, limits) : [];
+	if (wholeInputRecords.length > 0) {
+		return {...createEmptyInput('payload'), bare: wholeInputRecords};
+	}
+
+	const {records, others, faults} = parseDumpSections(documents, name);
+	const start = text.slice(0, 4096);
+	const command = records.length + bare.length + others.length > 0 ? undefined : outputsWithoutPayload.find(([, pattern]) => pattern.test(start))?.[0];
+	if (command !== undefined) {
+		const message = `${name} is the output of \`${command}\`, which does not contain the release payload.`;
+		return {...createEmptyInput('text'), problems: [fail('no-records', message, saveRecordsHint).problem]};
+	}
+
+	const isEmptyList = /\bitems"?: ?\[\]/v.test(start);
+	const hasObjects = records.length + others.length > 0 || faults.some(({record}) => record !== null) || isEmptyList;
+	const kind = hasObjects ? 'objects' : (bare.length > 0 ? 'payload' : 'text');
+	const removed = [...new Set([...stripped, ...bare.flatMap(record => record.stripped ?? [])])];
+	return {
+		kind,
+		records,
+		bare,
+		others,
+		faults: faults.map(error => ({...error, file: name})),
+		problems: [],
+		notes: kind === 'text' || removed.length === 0 ? [] : [`${name}: ignored ${removed.join(', ')}.`],
+	};
+};
+
+const parseArchive = ({entries, error}: Archive, context: InputParseContext): ParsedInput => {
+	if (error === 'too-big') {
+		return rejectOversizedInput(context);
+	}
+
+	const files: ParsedInput[] = [];
+	const skipped: string[] = [];
+	for (const entry of entries) {
+		const name = `${context.name}/${entry.name}`;
+		const file = parseInputBytes(entry.bytes, {...context, name, depth: context.depth + 1});
+		if (hasContent(file) || file.faults.length > 0 || file.problems.some(({code}) => code !== 'no-records')) {
+			files.push(file);
+		} else {
+			skipped.push(name);
+		}
+	}
+
+	if (error === 'damaged') {
+		files.push(rejectInput(`${context.name} is a damaged, truncated or encrypted archive.`, 'Copy it again, or unpack it and open the folder with --from.'));
+	}
+
+	return {
+		kind: files.some(file => hasContent(file)) ? 'objects' : 'binary',
+		records: files.flatMap(file => file.records),
+		bare: files.flatMap(file => file.bare),
+		others: files.flatMap(file => file.others),
+		faults: files.flatMap(file => file.faults),
+		problems: files.flatMap(file => file.problems),
+		notes: [...files.flatMap(file => file.notes), ...describeSkippedFiles(skipped)],
+	};
+};
+
+/** Gzip is either a compressed file or the innermost layer of a payload. */
+const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
+	const {name, limits, budget, depth} = context;
+	const asPayload = (): ParsedInput => ({...createEmptyInput('payload'), bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, limits)]});
+	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iv.test(name);
+	let unpacked = gunzip(bytes, budget.bytes);
+	// BSD tar pads its compressed output with zeros.
+	if (!unpacked.ok && unpacked.fault.code === 'trailing-bytes' && isDump && bytes.subarray(unpacked.fault.offset!).every(byte => byte === 0)) {
+		unpacked = gunzip(bytes.subarray(0, unpacked.fault.offset!), budget.bytes);
+	}
+
+	if (!unpacked.ok) {
+		if (unpacked.fault.code === 'too-big') {
+			budget.bytes = 0;
+			return isDump || depth > 0 ? rejectOversizedInput(context) : {...asPayload(), problems: rejectOversizedInput(context).problems};
+		}
+
+		return isDump ? rejectInput(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.') : asPayload();
+	}
+
+	budget.bytes -= unpacked.bytes.length;
+	const inner = parseInputBytes(unpacked.bytes, {...context, depth: depth + 1});
+	if (inner.kind === 'payload') {
+		return inner.bare.length === 1 && inner.notes.length === 0 && isReleaseJson(unpacked.bytes) ? asPayload() : inner;
+	}
+
+	const isOtherBinary = inner.kind === 'binary' && diagnoseInvalidJson(unpacked.bytes) === null;
+	return isDump || isOtherBinary || inner.kind === 'objects' || inner.problems.length > 0 ? inner : asPayload();
+};
+
+const parseInputBytes = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
+	if (context.depth > maxArchiveDepth) {
+		return rejectInput(`${context.name} is nested in more than ${maxArchiveDepth} layers of archives and compression.`, 'Unpack it first.');
+	}
+
+	if (hasGzipMagic(bytes)) {
+		return parseGzip(bytes, context);
+	}
+
+	const archive = readArchive(bytes, context.budget.bytes);
+	if (archive !== null) {
+		const size = archive.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
+		context.budget.bytes -= archive.error === 'too-big' ? context.budget.bytes : Math.max(0, size - bytes.length);
+		return parseArchive(archive, context);
+	}
+
+	const text = decodeTextFile(bytes);
+	return text === null ? createEmptyInput('binary') : parseInputText(text, context);
+};
+
+/** Never throws. `name` appears in messages and in the origin of each record. */
+export const parseInput = (bytes: Uint8Array, name: string, limits: InputLimits): ParsedInput =>
+	parseInputBytes(bytes, {name, limits, depth: 0, budget: {bytes: limits.maxInputBytes ?? maxInputBytes}});

@@ -1,0 +1,302 @@
+import {Buffer} from 'node:buffer';
+import type {Hook, Release} from '../../helm/types.ts';
+import {parseJsonSpan, type ByteSpan, type JsonSyntaxError} from '../../shared/go-json/reader.ts';
+import {isMapping, maxDisplayDepth, truncateToDepth, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {decodeBase64} from './base64.ts';
+import {createDecodeError, describeByte, diagnoseInvalidBase64, diagnoseInvalidJson} from './decode-errors.ts';
+import {gunzip, hasGzipMagic} from './gzip.ts';
+import type {DecodedRecord, DecodeError, EncodingLayer, LayerReport, RecordSizes} from './types.ts';
+import {scanReleaseJson, type FieldTypeError, type ReleaseJsonScan} from './validate.ts';
+
+const toStringOrFallback = <T>(value: JsonValue | undefined, fallback: T): string | T => typeof value === 'string' && value !== '' ? value : fallback;
+
+const toStringList = (value: JsonValue | undefined): readonly string[] => Array.isArray(value) ? value.filter(item => typeof item === 'string') : [];
+
+/** Prefers an exact match and falls back to a case-insensitive one. */
+const getFieldIgnoringCase = (object: Mapping, name: string): JsonValue | undefined => {
+	if (Object.hasOwn(object, name)) {
+		return object[name];
+	}
+
+	const key = Object.keys(object).findLast(candidate => candidate.toLowerCase() === name);
+	return key === undefined ? undefined : object[key];
+};
+
+const toHook = (value: JsonValue): Hook | null => {
+	if (!isMapping(value)) {
+		return null;
+	}
+
+	const lastRun = getFieldIgnoringCase(value, 'last_run');
+	const run = isMapping(lastRun) ? lastRun : {};
+	const weight = getFieldIgnoringCase(value, 'weight');
+	return {
+		name: toStringOrFallback(getFieldIgnoringCase(value, 'name'), ''),
+		kind: toStringOrFallback(getFieldIgnoringCase(value, 'kind'), ''),
+		path: toStringOrFallback(getFieldIgnoringCase(value, 'path'), ''),
+		manifest: toStringOrFallback(getFieldIgnoringCase(value, 'manifest'), ''),
+		events: toStringList(getFieldIgnoringCase(value, 'events')),
+		weight: typeof weight === 'number' ? weight : 0,
+		deletePolicies: toStringList(getFieldIgnoringCase(value, 'delete_policies')),
+		lastRun: {
+			startedAt: toStringOrFallback(getFieldIgnoringCase(run, 'started_at'), null),
+			completedAt: toStringOrFallback(getFieldIgnoringCase(run, 'completed_at'), null),
+			phase: toStringOrFallback(getFieldIgnoringCase(run, 'phase'), ''),
+		},
+	};
+};
+
+/** Fields for which the last duplicate key replaces earlier ones instead of merging with them. */
+const unmergedFieldPaths = [
+	'name',
+	'namespace',
+	'version',
+	'info.status',
+	'info.description',
+	'info.first_deployed',
+	'info.last_deployed',
+	'info.deleted',
+	'info.rollback_revision',
+	'apply_method',
+	'chart.metadata.name',
+	'chart.metadata.version',
+	'chart.metadata.appVersion',
+	'manifest',
+	'info.notes',
+	'hooks',
+] as const;
+
+type UnmergedFieldPath = (typeof unmergedFieldPaths)[number];
+
+/**
+ * Builds a release from JSON scanned by `scanReleaseJson`. Returns null unless it is an object or `null`, which Go
+ * decodes as an empty release.
+ * Fields of the wrong type are treated as missing so that the rest can still be displayed. Times are kept as written;
+ * an empty time is Go's zero time and becomes null.
+ */
+function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Release | null {
+	if (scan.syntax !== null || !['object', 'null'].includes(scan.top)) {
+		return null;
+	}
+
+	function parse(span: ByteSpan): JsonValue {
+		const value = parseJsonSpan(bytes, span);
+		return scan.depth > maxDisplayDepth ? truncateToDepth(value, maxDisplayDepth) : value;
+	}
+
+	const values = new Map<string, JsonValue>();
+	for (const path of unmergedFieldPaths) {
+		const span = scan.spans.get(path);
+		if (span !== undefined) {
+			values.set(path, parse(span));
+		}
+	}
+
+	const readStringField = (path: UnmergedFieldPath): string | null => toStringOrFallback(values.get(path), null);
+	const readNumberField = (path: UnmergedFieldPath): number | null => {
+		const value = values.get(path);
+		return typeof value === 'number' && value !== 0 ? value : null;
+	};
+
+	function readMergedMapField(path: string): Mapping {
+		const last = scan.spans.get(path);
+		const mappings: Mapping[] = [];
+		for (const span of [...scan.earlier.get(path) ?? [], ...last === undefined ? [] : [last]]) {
+			const value = parse(span);
+			if (isMapping(value)) {
+				mappings.push(value);
+			}
+		}
+
+		return mappings.length === 1 ? mappings[0]! : Object.fromEntries(mappings.flatMap(value => Object.entries(value)));
+	}
+
+	const info = scan.spans.get('info');
+	const hooks = values.get('hooks');
+	return {
+		name: readStringField('name'),
+		namespace: readStringField('namespace'),
+		version: readNumberField('version'),
+		status: readStringField('info.status'),
+		description: readStringField('info.description'),
+		firstDeployed: readStringField('info.first_deployed'),
+		lastDeployed: readStringField('info.last_deployed'),
+		deleted: readStringField('info.deleted'),
+		rollbackRevision: readNumberField('info.rollback_revision'),
+		applyMethod: readStringField('apply_method'),
+		hasInfo: info !== undefined && bytes[info.start] === 0x7B,
+		sequenced: scan.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())),
+		chart: {name: readStringField('chart.metadata.name'), version: readStringField('chart.metadata.version'), appVersion: readStringField('chart.metadata.appVersion')},
+		manifest: readStringField('manifest') ?? '',
+		notes: readStringField('info.notes'),
+		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
+		config: readMergedMapField('config'),
+		chartValues: readMergedMapField('chart.values'),
+		json,
+	};
+}
+
+/** Returns null if the text is not a JSON object. */
+export const parseReleaseJson = (json: string): Release | null => {
+	const bytes = Buffer.from(json);
+	return toRelease(bytes, json, scanReleaseJson(bytes));
+};
+
+const describeJsonSyntaxError = (bytes: Uint8Array, {reason, offset}: JsonSyntaxError): string => {
+	if (reason === 'end') {
+		return bytes.length === 0 ? 'it is empty' : `unexpected end of input after ${offset} bytes`;
+	}
+
+	return reason === 'depth' ? `it is nested more than 10,000 levels deep at byte ${offset}` : `unexpected byte ${describeByte(bytes[offset]!)} at offset ${offset}`;
+};
+
+const createFieldDecodeError = ({path, expected, found, offset, since}: FieldTypeError): DecodeError => createDecodeError('bad-field', {
+	offset,
+	detail: `\`${path}\` must be ${expected} but is ${found}${since === 4 ? '. Helm 4 rejects the record; Helm 3 ignores this field and reads it' : ''}`,
+});
+
+const findReleaseDecodeError = (bytes: Uint8Array, scan: ReleaseJsonScan, hasInfo: boolean): DecodeError | null => {
+	const {syntax, field, top, spans, depth} = scan;
+	if (syntax !== null) {
+		return createDecodeError('bad-json', {offset: syntax.offset, detail: describeJsonSyntaxError(bytes, syntax), lead: diagnoseInvalidJson(bytes)});
+	}
+
+	if (top !== 'object' && top !== 'null') {
+		return createDecodeError('not-a-release', {detail: `it is a JSON ${top}`});
+	}
+
+	if (field !== null) {
+		return createFieldDecodeError(field);
+	}
+
+	if (hasInfo) {
+		return depth > maxDisplayDepth ? createDecodeError('too-deep', {detail: `${depth} levels, of which ${maxDisplayDepth} are shown`}) : null;
+	}
+
+	return spans.size === 0 ? createDecodeError('no-info', {detail: 'it has no release fields at all'}) : createDecodeError('no-info');
+};
+
+/** Pairs the display name of each part with its path in the release JSON. */
+const releasePartPaths: ReadonlyArray<readonly [string, string]> = [
+	['manifest', 'manifest'],
+	['hooks', 'hooks'],
+	['values', 'config'],
+	['chart templates', 'chart.templates'],
+	['chart files', 'chart.files'],
+	['chart values', 'chart.values'],
+	['schema', 'chart.schema'],
+	['notes', 'info.notes'],
+];
+
+/** Returns the JSON size in bytes of each part that is present. */
+const measureReleaseParts = ({spans}: ReleaseJsonScan): Readonly<Record<string, number>> => {
+	const parts: Record<string, number> = {};
+	for (const [part, path] of releasePartPaths) {
+		const span = spans.get(path);
+		if (span !== undefined) {
+			parts[part] = span.end - span.start;
+		}
+	}
+
+	return parts;
+};
+
+/** The fields of a decoded record that depend only on its payload. */
+export type DecodedPayload = Pick<DecodedRecord, 'ok' | 'release' | 'layers' | 'sizes' | 'fault'>;
+
+export type DecodeLimits = {
+	/** The maximum decompressed size of one record. */
+	readonly maxBytes: number;
+};
+
+/** The layer at which decoding starts. `gzip` also covers uncompressed JSON, which Helm accepts in its place. */
+export type OutermostLayer = Extract<EncodingLayer, 'outer-base64' | 'base64' | 'gzip'>;
+
+type DecodeLayerResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: DecodeError};
+
+const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array): DecodeLayerResult => {
+	const decoded = decodeBase64(input);
+	if (decoded.ok) {
+		return decoded;
+	}
+
+	const {reason, offset} = decoded.fault;
+	const isOuter = layer === 'outer-base64';
+	const likelyCause = diagnoseInvalidBase64(input, offset, isOuter);
+	// The API server rejects a Secret whose data is not base64, so Helm never encounters one.
+	const outerLayerOverrides = isOuter ? {helm: 'refuses', hint: 'The API server would reject this Secret, so the file was altered after it was exported. Export the Secret again.'} as const : {};
+	const fault = reason === 'end'
+		? createDecodeError('truncated-base64', {
+			offset, layer, lead: likelyCause, detail: `it ends after ${input.length} bytes`, ...outerLayerOverrides,
+		})
+		: createDecodeError('bad-base64', {
+			offset, layer, lead: likelyCause, detail: `unexpected byte ${describeByte(input[offset] ?? 0)} at offset ${offset}`, ...outerLayerOverrides,
+		});
+	return {ok: false, fault};
+};
+
+function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLayerResult {
+	const unpacked = gunzip(input, maxBytes);
+	if (unpacked.ok) {
+		return unpacked;
+	}
+
+	const {code, offset, detail} = unpacked.fault;
+	return {ok: false, fault: createDecodeError(code, {offset, detail: code === 'too-big' ? `${maxBytes} bytes` : [detail, offset === null ? null : `at byte ${offset}`].filter(part => part !== null).join(', ')})};
+}
+
+function decodeJsonLayer(bytes: Uint8Array, layers: readonly LayerReport[], payloadBytes: number | null): DecodedPayload {
+	const scan = scanReleaseJson(bytes);
+	const json = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
+	const release = toRelease(bytes, json, scan);
+	const fault = findReleaseDecodeError(bytes, scan, release?.hasInfo ?? false);
+	const isJson = scan.syntax === null;
+	const isRelease = release !== null && scan.field === null;
+	const jsonReport: LayerReport = {layer: 'json', ok: isJson && fault?.layer !== 'json', bytes: isJson ? bytes.length : null};
+	const releaseReport: LayerReport = {layer: 'release', ok: fault?.layer !== 'release', bytes: isRelease ? bytes.length : null};
+	return {
+		ok: isRelease,
+		release,
+		layers: [...layers, jsonReport, ...isJson ? [releaseReport] : []],
+		sizes: {payload: payloadBytes, json: isJson ? bytes.length : null, parts: isJson ? measureReleaseParts(scan) : {}},
+		fault,
+	};
+}
+
+/**
+ * Decodes a payload as Helm does (`decodeRelease` in `pkg/storage/driver/util.go`, identical in 3.22.0 and 4.3.1). Data
+ * longer than three bytes that starts with `1f 8b 08` is gzip; anything else is treated as JSON.
+ */
+export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer, limits: DecodeLimits): DecodedPayload {
+	const layers: LayerReport[] = [];
+	let bytes = input;
+	let payloadBytes: number | null = null;
+	const failAtLayer = (layer: EncodingLayer, fault: DecodeError): DecodedPayload => {
+		const sizes: RecordSizes = {payload: payloadBytes, json: null, parts: {}};
+		return {ok: false, release: null, layers: [...layers, {layer, ok: false, bytes: null}], sizes, fault};
+	};
+
+	const base64Layers = outermostLayer === 'outer-base64' ? ['outer-base64', 'base64'] as const : (outermostLayer === 'base64' ? ['base64'] as const : []);
+	for (const layer of base64Layers) {
+		payloadBytes = layer === 'base64' ? bytes.length : payloadBytes;
+		const unpacked = decodeBase64Layer(layer, bytes);
+		if (!unpacked.ok) {
+			return failAtLayer(layer, unpacked.fault);
+		}
+
+		bytes = unpacked.bytes;
+		layers.push({layer, ok: true, bytes: bytes.length});
+	}
+
+	if (bytes.length > 3 && hasGzipMagic(bytes)) {
+		const unpacked = decodeGzipLayer(bytes, limits);
+		if (!unpacked.ok) {
+			return failAtLayer('gzip', unpacked.fault);
+		}
+
+		bytes = unpacked.bytes;
+		layers.push({layer: 'gzip', ok: true, bytes: bytes.length});
+	}
+
+	return decodeJsonLayer(bytes, layers, payloadBytes);
+}

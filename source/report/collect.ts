@@ -1,0 +1,83 @@
+import {diagnosisFileName, parseSavedDiagnosis, toSavedDiagnosis, type SavedDiagnosis} from '../actions/plan/saved-plan.ts';
+import {buildAuditEntries, isMutation, type AuditEntry} from '../audit/entries.ts';
+import {buildHistory} from '../release/history/build.ts';
+import type {History} from '../release/history/types.ts';
+import {parseBackup} from '../session/backups.ts';
+import type {ReleaseQuery} from '../session/find-release.ts';
+import {decodeBackupRecords, readReleaseJournal} from '../session/journal.ts';
+import type {Session} from '../session/types.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
+import {fail, ok} from '../shared/result.ts';
+import {formatUtcTime} from '../shared/time.ts';
+import {collectReleaseFacts, createEmptyHistory} from '../triage/collect.ts';
+import {triage} from '../triage/evaluate.ts';
+import {listExecutedCommands, listFollowUpTasks, toReportedRevisions, type IncidentReport, type ReportedAction} from './report.ts';
+
+/** Older actions are only counted. */
+const maxReportedActions = 10;
+
+/** The state reported for a release that exists only in the journal and backups. */
+const notInstalledDiagnosis: Omit<SavedDiagnosis, 'time'> = {
+	verdict: 'none',
+	findings: [],
+	recommended: null,
+	target: {revision: null, why: 'the release is not installed', passedOver: []},
+};
+
+/** Reads the diagnosis and history saved in an action's backup, and registers their secrets with the redactor. */
+const readStateBeforeAction = async (session: Session, history: History, {backupId}: AuditEntry): Promise<Pick<ReportedAction, 'seen' | 'before'>> => {
+	const read = backupId === null ? null : await session.files.readBackup(backupId);
+	if (backupId === null || read?.ok !== true) {
+		return {seen: null, before: null};
+	}
+
+	const saved = parseBackup(backupId, read.value);
+	return {
+		seen: parseSavedDiagnosis(read.value.find(({name}) => name === diagnosisFileName)?.content ?? ''),
+		before: saved.ok ? toReportedRevisions(buildHistory(history.release, decodeBackupRecords(session, saved.value))) : null,
+	};
+};
+
+/**
+ * Builds an incident report from the current release, the local journal and backups. It covers the diagnosis before
+ * each action, the commands run, the history before and after, and follow-up work.
+ */
+export async function * createReleaseReport(session: Session, query: ReleaseQuery, signal: AbortSignal): AsyncTask<IncidentReport> {
+	const read = yield * forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal));
+	if (!read.ok && read.problem.code !== 'not-found') {
+		return read;
+	}
+
+	const {history} = read.ok ? read.value : createEmptyHistory(session, query);
+	const entries = await readReleaseJournal(session, history.release);
+	if (!entries.ok) {
+		return entries;
+	}
+
+	const mutations = buildAuditEntries(entries.value).filter(entry => isMutation(entry));
+	if (!read.ok && mutations.length === 0) {
+		return read;
+	}
+
+	const actions: ReportedAction[] = [];
+	for (const entry of mutations.slice(-maxReportedActions)) {
+		yield createProgressStep('reading backups');
+		actions.push({...entry, commands: listExecutedCommands(entry), ...await readStateBeforeAction(session, history, entry)});
+	}
+
+	if (signal.aborted) {
+		return fail('interrupted', 'The report was interrupted.');
+	}
+
+	const time = formatUtcTime(session.clock.now());
+	const currentDiagnosis = read.ok ? toSavedDiagnosis(triage(read.value.facts), time) : {...notInstalledDiagnosis, time};
+	return ok({
+		release: history.release,
+		cluster: {context: session.location.context, server: session.location.server},
+		acts: actions,
+		older: mutations.length - actions.length,
+		now: currentDiagnosis,
+		after: toReportedRevisions(history),
+		left: listFollowUpTasks(currentDiagnosis, read.ok ? read.value.facts.owners : [], actions),
+	});
+}

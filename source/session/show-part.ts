@@ -1,0 +1,327 @@
+import type {JournalEntry} from '../audit/journal-format.ts';
+import type {Release} from '../helm/types.ts';
+import {listKnownKinds} from '../manifest/address.ts';
+import {getDocumentAddress, readManifestDocuments} from '../manifest/objects.ts';
+import type {ManifestError} from '../manifest/types.ts';
+import type {History, ReleaseReference, Revision} from '../release/history/types.ts';
+import {computeReleaseValues} from '../release/record/computed-values.ts';
+import type {DecodeError} from '../release/record/types.ts';
+import {isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
+import {printYaml} from '../shared/print-yaml.ts';
+import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+import {formatUtcTime} from '../shared/time.ts';
+import {getCachedUsername, loadUsername} from './identity.ts';
+import {failUnreadableRevision, loadHistory, selectRevisionOrLatest} from './load-history.ts';
+import type {Session} from './types.ts';
+
+/** A resource in a stored manifest, or a document that Helm cannot build. */
+type ManifestContentsEntry = {
+	/** For example `Deployment.apps/NAMESPACE/NAME`. Null if the document has no name or uses `generateName`. */
+	readonly address: string | null;
+	/** The template path from the `# Source:` comment, if present. */
+	readonly source: string | null;
+	/** One-based line in the manifest. */
+	readonly line: number;
+	readonly faults: readonly ManifestError[];
+};
+
+export type ManifestContents = {
+	readonly objects: readonly ManifestContentsEntry[];
+	/** The number of blank documents, comment-only documents and empty lists. */
+	readonly emptyDocuments: number;
+};
+
+/**
+ * Lists a manifest's resources in order, expanding lists as Helm does. Whether a kind is namespaced comes from API
+ * discovery if available, otherwise from the manifest's CRDs and the built-in kinds.
+ */
+async function * listManifestContents({cluster, location}: Session, release: Release, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, ManifestContents> {
+	yield {
+		kind: 'progress', what: 'reading the manifest', done: 0, total: null,
+	};
+	const documents = await readManifestDocuments(release.manifest, signal);
+	const discovery = cluster === null ? null : await cluster.discover(signal);
+	const served = listKnownKinds(documents, discovery?.ok ? discovery.value.kinds : null);
+	const nonEmpty = documents.filter(({content}) => content !== 'empty');
+	return {
+		objects: nonEmpty.map(document => ({
+			address: getDocumentAddress(document, release.namespace ?? location.namespace, served),
+			source: document.source,
+			line: document.line,
+			faults: document.faults,
+		})),
+		emptyDocuments: documents.length - nonEmpty.length,
+	};
+}
+
+/**
+ * An audited action that does not change the cluster. `person` is the fallback username if the cluster has not
+ * identified the user.
+ */
+type ReadOnlyAuditEvent = Pick<JournalEntry, 'person' | 'action' | 'step' | 'result' | 'reason'>;
+
+/**
+ * Journals an action that has no plan, such as revealing secrets. The entry must not contain release values. Errors:
+ * `state-unwritable`.
+ */
+export const writeAuditEvent = async (session: Session, {namespace, name}: Pick<ReleaseReference, 'namespace' | 'name'>, {person: user, action, step, result, reason}: ReadOnlyAuditEvent): Promise<Result<null>> => session.files.journal({
+	time: formatUtcTime(session.clock.now()),
+	context: session.location.context,
+	server: session.location.server,
+	person: getCachedUsername(session) ?? user,
+	release: `${namespace === null ? '' : `${namespace}/`}${name}`,
+	action,
+	digest: null,
+	step,
+	result,
+	reason,
+});
+
+/** The `helm get` subcommands, plus `record` for the entire release record. */
+export const releaseParts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const;
+
+export type ReleasePart = (typeof releaseParts)[number];
+
+/** Sensitive fields are redacted unless `reveal` was set. The content must still pass through the output redactor. */
+export type ReleasePartContent = {
+	readonly release: ReleaseReference;
+	readonly part: ReleasePart;
+	readonly value: JsonValue;
+	/** The manifest's resource list, if requested. */
+	readonly contents: ManifestContents | null;
+	/** A decode error that did not prevent reading this part. */
+	readonly fault: DecodeError | null;
+};
+
+export type ShowInput = {
+	readonly namespace: string | null;
+	readonly name: string;
+	/** Null selects the latest revision. */
+	readonly revision: number | null;
+	readonly part: ReleasePart;
+	/** For `values`, includes the chart's defaults, like `helm get values --all`. */
+	readonly all: boolean;
+	/** Disables redaction. */
+	readonly reveal: boolean;
+	/** For `manifest`, also lists its resources and parse errors. */
+	readonly contents: boolean;
+};
+
+/**
+ * Reads one part of a revision. Like `helm get`, defaults to the highest version among the records that decode.
+ * Errors: read errors, `not-found` for a missing revision, `record-fault` if the record cannot be decoded.
+ */
+export async function * readReleasePart(session: Session, input: ShowInput, signal: AbortSignal): AsyncTask<ReleasePartContent> {
+	const loaded = yield * forwardProgress(loadHistory(session, {namespace: input.namespace, name: input.name}, signal));
+
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	const {history} = loaded.value;
+	const revision = selectRevisionOrLatest(history, input.revision);
+
+	const content = revision.ok ? await readRevisionPart(session, {...input, history, revision: revision.value}, signal) : revision;
+	const release = revision.ok ? revision.value.record.decoded?.release ?? null : null;
+	return content.ok && release !== null && input.part === 'manifest' && input.contents
+		? ok({...content.value, contents: yield * listManifestContents(session, release, signal)})
+		: content;
+}
+
+/**
+ * Takes a loaded revision rather than a number, because two records can have the same revision number. Errors:
+ * `record-fault`, `forbidden`, `interrupted`.
+ */
+export const readRevisionPart = async (session: Pick<Session, 'redactor'>, input: Pick<ShowInput, 'part' | 'all' | 'reveal'> & {readonly history: History; readonly revision: Revision}, signal: AbortSignal): Promise<Result<ReleasePartContent>> => {
+	const {history, revision} = input;
+	const release = revision.record.decoded?.release ?? null;
+	if (release === null) {
+		return failUnreadableRevision(history, revision);
+	}
+
+	const read = extractReleasePart(release, revision, input, session);
+	return signal.aborted
+		? fail('interrupted', 'Reading the record was interrupted.')
+		: ok({
+			release: {...history.release, revision: revision.revision},
+			part: input.part,
+			value: read.value,
+			contents: null,
+			fault: revision.fault,
+		});
+};
+
+/** Redacts sensitive fields unless `reveal` is set. */
+function extractReleasePart(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Pick<Session, 'redactor'>): {readonly value: JsonValue} {
+	function redactYaml(text: string): string {
+		return reveal ? text : redactor.yaml(text);
+	}
+
+	function redactJson(value: JsonValue, ...path: string[]): JsonValue {
+		return reveal ? value : redactor.json(value, path);
+	}
+
+	switch (part) {
+		case 'values': {
+			return {value: all ? redactJson(computeReleaseValues(release), 'values') : redactJson(release.config, 'config')};
+		}
+
+		case 'manifest': {
+			return {value: redactYaml(release.manifest)};
+		}
+
+		case 'hooks': {
+			const hooks: JsonValue[] = [];
+			for (const hook of release.hooks) {
+				hooks.push({...hook, manifest: redactYaml(hook.manifest)});
+			}
+
+			return {value: hooks};
+		}
+
+		case 'notes': {
+			return {value: release.notes};
+		}
+
+		case 'metadata': {
+			return {value: buildReleaseMetadata(release, revision)};
+		}
+
+		case 'record': {
+			return {value: buildRedactedRecord(release, {yaml: redactYaml, json: redactJson, whole: text => reveal ? text : redactor.fingerprint(text)})};
+		}
+	}
+}
+
+const buildReleaseMetadata = (release: Release, {record: {object}, created, writer}: Revision): JsonValue => ({
+	name: release.name,
+	namespace: release.namespace,
+	revision: release.version,
+	status: release.status,
+	description: release.description,
+	chart: release.chart,
+	firstDeployed: release.firstDeployed,
+	lastDeployed: release.lastDeployed,
+	deleted: release.deleted,
+	applyMethod: release.applyMethod,
+	rollbackRevision: release.rollbackRevision,
+	object: {
+		kind: object.kind,
+		namespace: object.namespace,
+		name: object.name,
+		uid: object.uid,
+		resourceVersion: object.resourceVersion,
+		created,
+		writer,
+		labels: object.labels,
+		annotations: object.annotations,
+	},
+});
+
+type RecordRedactors = {
+	readonly yaml: (text: string) => string;
+	readonly json: (value: JsonValue, ...path: string[]) => JsonValue;
+	/** Redacts an entire string that is secret or cannot be scanned for secrets. */
+	readonly whole: (text: string) => string;
+};
+
+type JsonTransform = (value: JsonValue) => JsonValue;
+
+function transformField(value: JsonValue, key: string, transform: JsonTransform): JsonValue {
+	return isMapping(value) && value[key] !== undefined ? {...value, [key]: transform(value[key])} : value;
+}
+
+const transformStringField = (value: JsonValue, key: string, transform: (text: string) => string): JsonValue => transformField(value, key, (text) => typeof text === 'string' ? transform(text) : text);
+
+const transformItems = (transform: JsonTransform): JsonTransform => (value) => {
+	if (!isList(value)) {
+		return value;
+	}
+
+	const items: JsonValue[] = [];
+	for (const item of value) {
+		items.push(transform(item));
+	}
+
+	return items;
+};
+
+/**
+ * Returns the complete release JSON with values, manifests and hooks redacted. Chart templates and files are replaced
+ * by fingerprints, because secret patterns cannot match base64 content.
+ */
+function buildRedactedRecord(release: Release, {yaml: redactYaml, json: redactJson, whole: redactAll}: RecordRedactors): JsonValue {
+	const record = parseJson(release.json);
+	if (!isMapping(record)) {
+		return record;
+	}
+
+	const redactFiles = transformItems(file => transformStringField(file, 'data', (text) => redactAll(text)));
+
+	function redactChart(value: JsonValue): JsonValue {
+		const withRedactedValues = transformField(value, 'values', values => redactJson(values, 'values'));
+		return transformField(transformField(withRedactedValues, 'templates', redactFiles), 'files', redactFiles);
+	}
+
+	const redacted = transformField(transformField(record, 'config', config => redactJson(config, 'config')), 'chart', redactChart);
+	return transformStringField(transformField(redacted, 'hooks', transformItems(hook => transformStringField(hook, 'manifest', redactYaml))), 'manifest', redactYaml);
+}
+
+export type RecoverValuesInput = {
+	readonly namespace: string | null;
+	readonly name: string;
+	/** Null selects the latest revision. */
+	readonly revision: number | null;
+	readonly file: string;
+	readonly overwrite: boolean;
+	/** The username for the journal. Null falls back to the operating system user. */
+	readonly person: string | null;
+};
+
+type RecoveredValues = {
+	readonly release: ReleaseReference;
+	readonly file: string;
+	/** The number of top-level keys. */
+	readonly keys: number;
+	/** A decode error that did not prevent reading the values. */
+	readonly fault: DecodeError | null;
+};
+
+type RecoveryAuditFields = Pick<ReadOnlyAuditEvent, 'result' | 'reason'>;
+
+/**
+ * Writes a revision's user-supplied values to a file with mode 0600. The YAML is unredacted so that it can be passed to
+ * `helm upgrade -f`. The export is journaled first, without the values.
+ * Errors: read errors, `state-unwritable` for the journal, and `usage` if the file exists or cannot be written.
+ */
+export async function * recoverValues(session: Session, {namespace, name, revision, file, overwrite, person: user}: RecoverValuesInput, signal: AbortSignal): AsyncTask<RecoveredValues> {
+	const valuesPart = yield * forwardProgress(readReleasePart(session, {
+		namespace, name, revision, part: 'values', all: false, reveal: true, contents: false,
+	}, signal));
+	if (!valuesPart.ok) {
+		return valuesPart;
+	}
+
+	const {release, value, fault: decodeError} = valuesPart.value;
+	await loadUsername(session);
+	const audit = async (fields: RecoveryAuditFields): Promise<Result<null>> => writeAuditEvent(session, release, {
+		person: user, action: 'recover', step: `values of revision ${release.revision}`, ...fields,
+	});
+	const startEntry = await audit({result: 'started', reason: `to ${file}`});
+	if (!startEntry.ok) {
+		return startEntry;
+	}
+
+	const saved = await session.files.saveFile(file, printYaml(value), overwrite);
+	const endEntry = await audit(saved.ok ? {result: 'written', reason: `to ${saved.value}`} : {result: 'not written', reason: saved.problem.message});
+	if (!saved.ok) {
+		return saved;
+	}
+
+	return endEntry.ok
+		? ok({
+			release, file: saved.value, keys: isMapping(value) ? Object.keys(value).length : 0, fault: decodeError,
+		})
+		: endEntry;
+}

@@ -1,0 +1,48 @@
+import type {Release} from '../helm/types.ts';
+import {listKnownKinds, type KindScope} from '../manifest/address.ts';
+import {readHookDocuments, resolveManifestObjects, scanManifestKinds, type ManifestObject} from '../manifest/objects.ts';
+import type {ManifestDocument} from '../manifest/types.ts';
+import {getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
+import type {History} from '../release/history/types.ts';
+import type {CachedSession} from './types.ts';
+
+/** A revision's resources and hooks. `faulty` lists the documents that could not be parsed. */
+type StoredManifest = {
+	readonly objects: readonly ManifestObject[];
+	readonly faulty: readonly ManifestDocument[];
+	readonly hooks: readonly ManifestObject[];
+};
+
+export type ApiVersionKind = {readonly apiVersion: string; readonly kind: string};
+
+/** `served` lists the kinds from API discovery, or is null if discovery is unavailable. */
+export type ManifestScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
+
+export const readStoredManifest = async ({documents: read}: Pick<CachedSession, 'documents'>, release: Release, {namespace, served}: ManifestScope, signal: AbortSignal): Promise<StoredManifest> => {
+	const documents = await read(release.manifest, signal);
+	const hooks = await readHookDocuments(release.hooks, signal, read);
+	return {
+		objects: resolveManifestObjects(documents, namespace, served),
+		faulty: documents.filter(({content}) => content === 'faulty'),
+		hooks: resolveManifestObjects(hooks, namespace, listKnownKinds(documents, served)),
+	};
+};
+
+/**
+ * Lists the top-level kinds in all readable revisions and their hooks, to search for resources that a failed revision
+ * left behind.
+ *
+ * Fully parsing a long history takes seconds, so only the `apiVersion` and `kind` lines of distinct manifests are read.
+ */
+export const listKindsInHistory = async (history: History): Promise<readonly ApiVersionKind[]> => {
+	const kinds = new Map<string, ApiVersionKind>();
+	const releases = getRevisionsVisibleToHelm(history).map(({record}) => record.decoded?.release ?? null).filter(release => release !== null);
+	const manifests = new Set(releases.flatMap(({manifest, hooks}) => [manifest, ...hooks.map(hook => hook.manifest)]));
+	for (const manifest of manifests) {
+		for (const kind of scanManifestKinds(manifest)) {
+			kinds.set(`${kind.apiVersion} ${kind.kind}`, kind);
+		}
+	}
+
+	return kinds.values().toArray();
+};

@@ -1,0 +1,38 @@
+import type {Result} from './result.ts';
+
+/** An update from a long-running operation: its progress, or a partial result that can already be displayed. */
+export type TaskUpdate<T> =
+	| {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: number | null}
+	| {readonly kind: 'partial'; readonly value: T};
+
+/** A long-running operation that yields updates and returns a result. */
+export type AsyncTask<T> = AsyncGenerator<TaskUpdate<T>, Result<T>, void>;
+
+export type ProgressStep = Extract<TaskUpdate<never>, {readonly kind: 'progress'}>;
+
+/** Runs a nested operation, forwarding its progress and discarding its partial values. */
+export async function * forwardProgress<T>(steps: AsyncTask<T>): AsyncGenerator<ProgressStep, Result<T>, void> {
+	for (;;) {
+		const step = await steps.next();
+		if (step.done) {
+			return step.value;
+		}
+
+		if (step.value.kind === 'progress') {
+			yield step.value;
+		}
+	}
+}
+
+/** Creates an indeterminate progress event. */
+export const createProgressStep = (label: string): ProgressStep => ({kind: 'progress', what: label, done: 0, total: null});
+
+/** Returns a generator's final value, discarding everything it yields. */
+export const drainSteps = async <T>(steps: AsyncGenerator<unknown, T, void>): Promise<T> => {
+	for (;;) {
+		const step = await steps.next();
+		if (step.done === true) {
+			return step.value;
+		}
+	}
+};

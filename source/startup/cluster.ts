@@ -1,0 +1,118 @@
+/** Wires up the cluster backend. Its adapters are loaded together, and only when a cluster is used. */
+import type {HelmRunner} from '../helm/types.ts';
+import {embedCertificateAuthority} from '../kubernetes/auth/login.ts';
+import {createKubernetesCluster} from '../kubernetes/cluster.ts';
+import {createDiscoveryCache} from '../kubernetes/discovery.ts';
+import {connect} from '../kubernetes/http/connection.ts';
+import type {TerminalSharing} from '../kubernetes/http/options.ts';
+import {resolveKubernetesTarget} from '../kubernetes/kubeconfig/context.ts';
+import {createHelmKubeconfig} from '../kubernetes/kubeconfig/helm-connection.ts';
+import {createKubernetesObjectWriter} from '../kubernetes/object-writer.ts';
+import {createKubernetesReleaseStore} from '../release/storage/reader.ts';
+import {createKubernetesReleaseWriter} from '../release/storage/writer.ts';
+import {ok, type Result} from '../shared/result.ts';
+import type {SessionOptions} from '../shared/session-options.ts';
+import type {Backend, LocalServices} from './local.ts';
+
+/** Loads the Helm runner on first use, because reading releases does not need it. */
+const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
+	let loaded: Promise<HelmRunner> | null = null;
+	const getRunner = async (): Promise<HelmRunner> => {
+		loaded ??= load();
+		return loaded;
+	};
+
+	return {
+		async find(signal) {
+			const runner = await getRunner();
+			return runner.find(signal);
+		},
+		async running() {
+			const runner = await getRunner();
+			return runner.running();
+		},
+		async * run(arguments_, signal) {
+			const runner = await getRunner();
+			return yield * runner.run(arguments_, signal);
+		},
+	};
+};
+
+/**
+ * Creates the cluster backend without contacting the API server. The Helm adapter is loaded on first use.
+ * Errors: `driver-unsupported`, `kubeconfig-invalid` and credential plugin errors.
+ */
+export const createClusterBackend = async (options: SessionOptions, {clock, files, redactor, trace}: LocalServices): Promise<Result<Backend>> => {
+	const {environment, requestTimeout} = options;
+	const location = resolveKubernetesTarget(options, environment);
+	if (!location.ok) {
+		return location;
+	}
+
+	const {context, server, namespace, allNamespaces, driver, helm: helmConnection} = location.value;
+	const access = embedCertificateAuthority(location.value.access);
+	if (!access.ok) {
+		return access;
+	}
+
+	const terminal: TerminalSharing = {borrow: null};
+	const connection = connect({
+		access: access.value,
+		reloadAccess() {
+			const latest = resolveKubernetesTarget({...options, context}, environment);
+			return latest.ok ? embedCertificateAuthority(latest.value.access) : latest;
+		},
+		terminal,
+		requestTimeout,
+		environment,
+		onExchange: trace === null
+			? null
+			: ({method, url, status, ms, bytes}) => {
+				trace(`${method} ${url}`, status === null ? `no response after ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`);
+			},
+		sleep: null,
+	});
+	if (!connection.ok) {
+		return connection;
+	}
+
+	// A plugin may prompt, so it runs before the UI or a progress line takes the terminal.
+	const {login} = connection.value;
+	const credential = access.value.user.exec === null ? undefined : await login.current().source?.get(new AbortController().signal);
+	if (credential?.ok === false) {
+		return credential;
+	}
+
+	const store = createKubernetesReleaseStore(connection.value, {driver, namespace});
+	const kinds = createDiscoveryCache(connection.value);
+	return ok({
+		backend: 'cluster',
+		location: {
+			context,
+			server,
+			namespace,
+			allNamespaces,
+			mark: null,
+			helmFlags: helmConnection.arguments,
+		},
+		driver,
+		store,
+		writer: createKubernetesReleaseWriter(connection.value, store),
+		objects: createKubernetesObjectWriter(connection.value, kinds),
+		cluster: createKubernetesCluster(connection.value, location.value, kinds),
+		terminal,
+		helm: createLazyHelmRunner(async () => {
+			const [{createHelmRunner}, {getHelmOutputDirectory}] = await Promise.all([import('../helm/runner.ts'), import('../shared/directories.ts')]);
+			return createHelmRunner({
+				helm: options.helm,
+				environment,
+				helmEnvironment: helmConnection.environment,
+				kubeconfig: async signal => createHelmKubeconfig(login.current(), context, environment, signal),
+				outputFolder: getHelmOutputDirectory(environment),
+				redact: redactor.text,
+			});
+		}),
+		clock,
+		files,
+	});
+};

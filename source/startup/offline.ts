@@ -1,0 +1,122 @@
+/** Wires up the file-based backends, including the demo. */
+import {openDirectory} from '../offline/files/open.ts';
+import {filterDriver} from '../offline/files/storage.ts';
+import {createMemoryBackend} from '../offline/memory/backend.ts';
+import {createRecordedCluster} from '../offline/memory/cluster.ts';
+import {findDemoFolder} from '../offline/scenario.ts';
+import type {ReleaseStore} from '../release/storage/types.ts';
+import type {Session} from '../session/types.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+import type {SessionOptions} from '../shared/session-options.ts';
+import type {Backend, LocalServices} from './local.ts';
+
+/** Large enough for a dump of all release records in a cluster. */
+const maxFileBytes = 256 * 1024 * 1024;
+
+/**
+ * Without `--driver`, both Secrets and ConfigMaps are read. `HELM_DRIVER` is ignored because it describes a cluster,
+ * not these files.
+ */
+const resolveDriverFilter = async ({driver}: SessionOptions): Promise<Result<Session['driver']>> => {
+	if (driver === null) {
+		return ok(null);
+	}
+
+	const {resolveDriver} = await import('../kubernetes/kubeconfig/context.ts');
+	return resolveDriver(driver, {});
+};
+
+const applyDriverFilter = (store: ReleaseStore, driver: Session['driver']): ReleaseStore => driver === null ? store : filterDriver(store, driver);
+
+/** Errors: `driver-unsupported`, `not-found`, `input-unreadable`. */
+const openInputPath = async (path: string, options: SessionOptions, {files}: LocalServices) => {
+	const driver = await resolveDriverFilter(options);
+	if (!driver.ok) {
+		return driver;
+	}
+
+	const opened = await openDirectory(path, {readInput: files.readInput, maxFileBytes, maxDecodedBytes: options.maxDecodedBytes});
+	return opened.ok ? ok({...opened.value, driver: driver.value}) : opened;
+};
+
+/**
+ * Opens a directory, file or standard input as a read-only backend. Errors: `driver-unsupported`, `not-found`,
+ * `input-unreadable`.
+ */
+export const createFileBackend = async (path: string, options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
+	const opened = await openInputPath(path, options, services);
+	if (!opened.ok) {
+		return opened;
+	}
+
+	const {driver, name, store, recording, cluster} = opened.value;
+	const namespace = options.namespace ?? recording?.facts.namespace ?? 'default';
+	return ok({
+		backend: 'folder',
+		location: {
+			context: recording?.facts.context ?? null,
+			server: recording?.facts.server ?? null,
+			namespace,
+			allNamespaces: options.allNamespaces || options.namespace === null,
+			mark: `snapshot of ${name}`,
+			helmFlags: [],
+		},
+		driver,
+		store: applyDriverFilter(store, driver),
+		writer: null,
+		objects: null,
+		cluster: recording === null ? cluster(namespace) : createRecordedCluster(recording.load, services.clock, options.namespace),
+		helm: null,
+		clock: services.clock,
+		files: services.files,
+	});
+};
+
+/**
+ * Loads a recorded cluster into a writable in-memory backend, and also returns its state. Errors: `driver-unsupported`,
+ * `not-found`, `input-unreadable`.
+ */
+export const createScenarioBackend = async (path: string, options: SessionOptions, services: LocalServices) => {
+	const opened = await openInputPath(path, options, services);
+	if (!opened.ok) {
+		return opened;
+	}
+
+	const {driver, recording} = opened.value;
+	if (recording === null) {
+		return fail('input-unreadable', `${path} is not a cluster recording: scenario.json is missing.`, 'Open it with --from.');
+	}
+
+	const scenario = await recording.load(new AbortController().signal);
+	if (!scenario.ok) {
+		return scenario;
+	}
+
+	const memory = createMemoryBackend(scenario.value, {clock: services.clock, namespace: options.namespace, driver});
+	const backend: Backend = {
+		backend: 'demo',
+		location: {
+			context: recording.facts.context,
+			server: recording.facts.server,
+			namespace: options.namespace ?? recording.facts.namespace,
+			allNamespaces: options.allNamespaces || options.namespace === null,
+			mark: 'DEMO',
+			helmFlags: [],
+		},
+		driver,
+		store: applyDriverFilter(memory.store, driver),
+		writer: memory.writer,
+		objects: memory.objects,
+		cluster: memory.cluster,
+		helm: memory.helm,
+		clock: memory.clock,
+		// The demo reads input files from disk but writes only to memory.
+		files: {...memory.files, readInput: services.files.readInput},
+	};
+	return ok({backend, memory});
+};
+
+export const createDemoBackend = async (options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
+	const live = await createScenarioBackend(findDemoFolder(), options, services);
+	return live.ok ? ok(live.value.backend) : live;
+};

@@ -1,0 +1,134 @@
+import {buildUpgradePolicyFlags} from '../config/describe-policy.ts';
+import {isResourceIgnored} from '../drift/ignore.ts';
+import {getRevisionByNumber} from '../release/history/revisions.ts';
+import {recommendTarget} from '../release/history/rollback-target.ts';
+import {chainComparisons} from '../shared/format.ts';
+import {guardForeignOwnedResources} from './evidence/ownership.ts';
+import {createEvidence, insertEvidence} from './evidence/records.ts';
+import {mergeLogErrors} from './log-findings.ts';
+import {listUncheckedItems} from './not-checked.ts';
+import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
+import {contextOnlyRuleIds, ruleSuppressions, severitiesDescending, supportingRuleIds, topPriorityRuleIds} from './precedence.ts';
+import {runbookRules} from './rules/registry.ts';
+import type {Facts, Finding, Option, Triage} from './types.ts';
+
+const runsHelm = ({id}: Option): boolean => ['rollback', 'upgrade', 'uninstall'].includes(id);
+
+/**
+ * Removes every option that runs Helm if a record was moved or copied from another namespace. Helm would report success
+ * in the wrong namespace (verified on Helm 3 and 4).
+ */
+const guardMisplacedRecords = (finding: Finding, {history}: Facts): Finding => {
+	if (!history.anomalies.some(({code}) => code === 'elsewhere')) {
+		return finding;
+	}
+
+	const options = finding.options.filter(option => !runsHelm(option));
+	return {...finding, options, recommended: options.some(({id}) => id === finding.recommended) ? finding.recommended : null};
+};
+
+/**
+ * Makes pausing an external owner, such as Flux, a prerequisite of every action and withdraws the recommendation. The
+ * owner would revert manual changes or create a new revision.
+ */
+const guardExternalOwners = (finding: Finding, {owners}: Facts): Finding => {
+	const [owner] = owners;
+	if (owner === undefined || finding.severity === 'info') {
+		return finding;
+	}
+
+	const pause = `${toolDisplayNames[owner.tool]} paused first: ${pauseInstructions[owner.tool]}`;
+	return {
+		...finding,
+		evidence: insertEvidence(finding.evidence, owners.map(({tool, mark, where}) => createEvidence(`managed by ${toolDisplayNames[tool]}: ${mark}`, where))),
+		options: finding.options.map(option => option.id === 'wait' ? option : {...option, needs: option.needs === null ? pause : `${pause}; then ${option.needs}`}),
+		recommended: null,
+		avoid: [`Do not act until ${toolDisplayNames[owner.tool]} is paused: it will revert your changes or create a new revision.`, ...finding.avoid],
+	};
+};
+
+/**
+ * Adds the flags of the team's policy to each upgrade option. Flags that the option already mentions take precedence.
+ */
+export const applyUpgradePolicy = (finding: Finding, {policies, helm}: Pick<Facts, 'policies' | 'helm'>): Finding => {
+	const policy = buildUpgradePolicyFlags(policies.upgrade, helm.known ? helm.value : null);
+	if (policy === null) {
+		return finding;
+	}
+
+	return {
+		...finding,
+		options: finding.options.map(option => {
+			const needs = option.needs ?? '';
+			const flags = policy.flags.filter(flag => !needs.includes(flag.split('=', 1)[0]!));
+			const notes = [...flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`], ...policy.notes];
+			return option.id === 'upgrade' && notes.length > 0 ? {...option, needs: [...needs === '' ? [] : [needs], ...notes].join('; ')} : option;
+		}),
+	};
+};
+
+/** Whether the finding's primary evidence comes from a release record. */
+const isBackedByRecord = ({evidence}: Finding): boolean => (evidence[0]?.revision ?? null) !== null;
+
+const isSymptom = (finding: Finding, all: readonly Finding[]): boolean => ruleSuppressions.some(({of, from, recorded, rows: hidden}) =>
+	hidden.includes(finding.row) && all.some(other => other.row === of && severitiesDescending.indexOf(other.severity) <= severitiesDescending.indexOf(from) && (recorded !== true || isBackedByRecord(other))));
+
+/**
+ * Lower ranks sort first: findings that require waiting or block every Helm action, then the rest by severity, then
+ * findings that only add context. Ties keep the rule order.
+ */
+const rankFinding = ({row: rule, severity}: Finding, facts: Facts): number => {
+	const blocksHelm = rule === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
+	return blocksHelm || topPriorityRuleIds.includes(rule) ? -1 : (supportingRuleIds.includes(rule) ? severitiesDescending.length : severitiesDescending.indexOf(severity));
+};
+
+const countLiveResources = ({drift}: Facts): Triage['live'] => {
+	if (!drift.known) {
+		return null;
+	}
+
+	const {report: {objects, summary}, scores} = drift.value;
+	const [newest] = scores;
+	return {
+		objects: newest?.objects ?? 0,
+		ready: newest?.ready ?? 0,
+		differs: objects.filter(object => object.state !== 'equal' && !isResourceIgnored(object)).length,
+		folded: summary.folded,
+		added: summary.extras,
+	};
+};
+
+/**
+ * Evaluates every rule, drops findings that are symptoms of another, and sorts the root cause first.
+ *
+ * The recommended option comes from the first finding, and is null if no action is needed or the evidence is
+ * inconclusive. The function is pure, so the UI, the `triage` command and reports always agree.
+ */
+export function triage(facts: Facts): Triage {
+	const found: Finding[] = [];
+	for (const rule of runbookRules) {
+		const finding = rule.evaluate(facts);
+		if (finding !== null) {
+			found.push(finding);
+		}
+	}
+
+	const causes = mergeLogErrors(facts, found.filter(finding => !isSymptom(finding, found)));
+	const hasOnlyContext = causes.every(({row: rule, severity}) => supportingRuleIds.includes(rule) || (severity === 'info' && contextOnlyRuleIds.includes(rule)));
+	const findings = (hasOnlyContext ? causes.filter(({row: rule}) => !supportingRuleIds.includes(rule)) : causes)
+		.map((finding, index) => ({finding, index, weight: rankFinding(finding, facts)}))
+		.toSorted((a, b) => chainComparisons(a.weight - b.weight, a.index - b.index))
+		.map(({finding}) => guardExternalOwners(guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts), facts));
+	const [first] = findings;
+	return {
+		release: facts.history.release,
+		verdict: facts.lock?.verdict ?? 'none',
+		lock: facts.lock,
+		findings,
+		recommended: first === undefined || first.recommended === null ? null : first.options.find(({id}) => id === first.recommended) ?? null,
+		target: recommendTarget(facts),
+		match: facts.drift.known ? facts.drift.value.scores.map(score => ({...score, status: getRevisionByNumber(facts.history, score.revision)?.status ?? null})) : [],
+		live: countLiveResources(facts),
+		unknown: listUncheckedItems(facts),
+	};
+}

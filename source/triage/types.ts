@@ -1,0 +1,172 @@
+import type {Policy, PolicyOperation} from '../config/policy.ts';
+import type {MatchScore} from '../drift/match-score.ts';
+import type {DriftReport} from '../drift/types.ts';
+import type {Confidence, ExplainFinding, RuleId} from '../explain/types.ts';
+import type {Health} from '../health/types.ts';
+import type {HelmBinary} from '../helm/types.ts';
+import type {Permission} from '../kubernetes/types.ts';
+import type {StoredApis} from '../manifest/removed-apis.ts';
+import type {Recommendation} from '../release/history/rollback-target.ts';
+import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
+import type {SameNameRelease} from '../session/find-release.ts';
+import type {MaybeKnown} from '../shared/result.ts';
+import type {ClusterContext} from './cluster/conditions.ts';
+import type {UnfinishedHelmRun} from './lock/local-helm.ts';
+import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
+import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
+
+export type Severity = 'critical' | 'warning' | 'info';
+export type Risk = 'low' | 'medium' | 'high';
+
+/**
+ * An observation and its source. `seen` is false if it was not checked. `revision` lets the UI open the related record.
+ */
+export type Evidence = {
+	readonly what: string;
+	readonly where: string;
+	readonly seen: boolean;
+	readonly revision: number | null;
+};
+
+export type OptionId = 'wait' | 'rollback' | 'mark-failed' | 'complete' | 'set-aside' | 'upgrade' | 'uninstall' | 'adopt' | 'repair';
+
+/** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
+export type Option = {
+	readonly id: OptionId;
+	readonly title: string;
+	readonly risk: Risk;
+	readonly command: string | null;
+	readonly needs: string | null;
+	readonly effect: string;
+	readonly undo: string;
+	/** The revision that the option acts on, such as a rollback target. */
+	readonly revision: number | null;
+};
+
+/** A hook's state according to its live resource. Helm records a hook's completion only with its next write. */
+export type LiveHook = {
+	readonly kind: string;
+	readonly name: string;
+	readonly events: readonly string[];
+	readonly outcome: 'absent' | 'running' | 'succeeded' | 'failed' | 'unknown';
+	/** The creation time in milliseconds since the epoch, or null if the resource does not exist. */
+	readonly created: number | null;
+};
+
+/**
+ * Live resources compared with the latest revision. If that is pending or failed, `scores` continues with the deployed
+ * and the last successful revision.
+ */
+type LiveDrift = {readonly report: DriftReport; readonly scores: readonly MatchScore[]};
+
+/** The health of the latest revision's resources and hooks. */
+export type LiveHealth = {
+	readonly objects: ReadonlyArray<{readonly address: string; readonly kind: string; readonly name: string; readonly health: Health}>;
+	readonly hooks: readonly LiveHook[];
+};
+
+/**
+ * A log's source (`upgrade.log`, `standard input`) and its parsed errors, which may include those of other releases.
+ */
+export type LogFacts = {readonly name: string; readonly faults: readonly ExplainFinding[]};
+
+/**
+ * The immutable input to every rule. Data beyond the release history is wrapped in `Known`, so that "not read" is never
+ * mistaken for "absent".
+ */
+export type Facts = {
+	readonly release: ReleaseReference;
+	readonly history: History;
+	readonly lock: Lock | null;
+	/** Server time at collection, in milliseconds since the epoch. Null for offline input without timestamps. */
+	readonly now: number | null;
+	/** Whether `now` is only a lower bound, taken from the newest timestamp in offline input. */
+	readonly nowIsFloor: boolean;
+	readonly clientDead: string | null;
+	readonly staleAfter: number;
+	readonly owners: readonly ExternalOwner[];
+	readonly helm: MaybeKnown<HelmBinary>;
+	readonly drift: MaybeKnown<LiveDrift>;
+	readonly health: MaybeKnown<LiveHealth>;
+	/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
+	readonly ownership: MaybeKnown<readonly OwnedObject[]>;
+	/** The APIs in stored manifests that the cluster no longer serves. */
+	readonly apis: MaybeKnown<StoredApis>;
+	/** Which of the permissions needed for triage and rollback the user has. */
+	readonly permissions: MaybeKnown<readonly Permission[]>;
+	readonly clusterContext: MaybeKnown<ClusterContext>;
+	/** Live resources with the release's ownership metadata. Collected only if it has no records. */
+	readonly leftovers: MaybeKnown<readonly ReleaseAnnotatedResource[]>;
+	/** Changes between two samples of a locked release. Collected only if the user asked to watch. */
+	readonly samples: MaybeKnown<SampleComparison>;
+	/** Pods that may be running, or may have run, the Helm client. Collected only for a locked release. */
+	readonly runners: MaybeKnown<RunnerSearchResult>;
+	/** The helm-triage run that may have created the lock, according to the local journal. */
+	readonly localRun: MaybeKnown<UnfinishedHelmRun | null>;
+	/** A log supplied by the user. It may be outdated or from another cluster. */
+	readonly log: MaybeKnown<LogFacts>;
+	/** Other releases of the same name. Collected only if a log or missing records suggest a wrong location. */
+	readonly elsewhere: MaybeKnown<readonly SameNameRelease[]>;
+	/** The configured Helm policy for each operation on this release. */
+	readonly policies: Readonly<Record<PolicyOperation, Policy>>;
+	/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */
+	readonly target: {readonly context: string | null; readonly namespace: string; readonly flags: readonly string[]} | null;
+	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
+	readonly connectionFlags: readonly string[];
+};
+
+/**
+ * The result of a rule. `row` is the rule ID. `recommended` is null if no action is needed or the evidence is
+ * inconclusive.
+ */
+export type Finding = {
+	readonly row: RuleId;
+	readonly severity: Severity;
+	readonly confidence: Confidence;
+	/** A one-sentence summary of the problem. */
+	readonly title: string;
+	/** The impact on what the user can do next. */
+	readonly meaning: string;
+	readonly evidence: readonly Evidence[];
+	readonly options: readonly Option[];
+	readonly recommended: OptionId | null;
+	readonly avoid: readonly string[];
+};
+
+/** A rule's page in the runbook. */
+type RulePage = {
+	readonly meaning: string;
+	readonly impact: string;
+	readonly evidence: string;
+	readonly safe: string;
+	readonly dangerous: string;
+	readonly sources: readonly string[];
+};
+
+/** A runbook rule: its ID, its page and a pure function that evaluates it. */
+export type Rule = {
+	readonly id: RuleId;
+	readonly title: string;
+	readonly severity: Severity;
+	readonly page: RulePage;
+	readonly evaluate: (facts: Facts) => Finding | null;
+};
+
+/** The diagnosis shown by the `triage` command and the decision tab. */
+export type Triage = {
+	readonly release: ReleaseReference;
+	/** The lock's verdict, `none` when there is no lock. */
+	readonly verdict: LockVerdict;
+	readonly lock: Lock | null;
+	readonly findings: readonly Finding[];
+	readonly recommended: Option | null;
+	readonly target: Recommendation;
+	/** How closely the live resources match each compared revision, newest first. Empty if they were not read. */
+	readonly match: ReadonlyArray<MatchScore & {readonly status: string | null}>;
+	/**
+	 * Counts for the latest revision, or null if live resources were not read. `differs` counts drifted resources,
+	 * `folded` ignored differences, and `added` additions made outside Helm.
+	 */
+	readonly live: {readonly objects: number; readonly ready: number; readonly differs: number; readonly folded: number; readonly added: number} | null;
+	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
+};

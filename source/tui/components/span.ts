@@ -1,0 +1,102 @@
+import {joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth, takeLeadingColumns, truncateEnd} from '../../shared/text-layout.ts';
+import type {Tone} from '../theme.ts';
+
+/** A run of text with a single style. */
+export type TextPiece = {readonly text: SafeText; readonly tone: Tone};
+
+/** One screen line as plain data, built by views and rendered by `Line`. */
+export type LineSpec = {readonly pieces: readonly TextPiece[]; readonly selected?: boolean};
+
+export const piece = (text: SafeText, tone: Tone = 'plain'): TextPiece => ({text, tone});
+
+export const line = (...pieces: readonly TextPiece[]): LineSpec => ({pieces});
+
+export const blankLine: LineSpec = {pieces: []};
+
+/** On wider lines, left-aligned and right-aligned text are too far apart to read together. */
+const maxReadableColumns = 120;
+
+export const clampToReadableWidth = (columns: number): number => Math.min(columns, maxReadableColumns);
+
+export const gap = (columns: number): TextPiece => piece(repeatSafeText(safeLiteral(' '), columns));
+
+export const renderHeading = (text: SafeText): LineSpec => line(gap(1), piece(text, 'strong'));
+
+export const measurePieces = (pieces: readonly TextPiece[]): number => pieces.reduce((sum, {text}) => sum + getDisplayWidth(text), 0);
+
+/** Truncates pieces to the given width. A partly visible piece ends with an ellipsis. */
+export const truncatePieces = (pieces: readonly TextPiece[], columns: number): TextPiece[] => {
+	const visible: TextPiece[] = [];
+	let left = columns;
+	for (const {text, tone} of pieces) {
+		if (left <= 0) {
+			break;
+		}
+
+		visible.push({text: truncateEnd(text, left), tone});
+		left -= getDisplayWidth(text);
+	}
+
+	return visible;
+};
+
+const isBlankPiece = ({text}: TextPiece): boolean => /^ *$/v.test(text);
+
+/** Merges adjacent pieces that share a style or are blank, because each piece adds rendering time. */
+export const mergePieces = (pieces: readonly TextPiece[]): TextPiece[] => {
+	const merged: TextPiece[] = [];
+	for (const next of pieces) {
+		const last = merged.at(-1);
+		if (last !== undefined && (last.tone === next.tone || isBlankPiece(next))) {
+			merged[merged.length - 1] = {text: joinSafeText([last.text, next.text]), tone: last.tone};
+		} else if (last !== undefined && isBlankPiece(last)) {
+			merged[merged.length - 1] = {text: joinSafeText([last.text, next.text]), tone: next.tone};
+		} else {
+			merged.push(next);
+		}
+	}
+
+	return merged;
+};
+
+/** Aligns one group left and the other right. The left group is truncated if both do not fit. */
+export const justifyLine = (left: readonly TextPiece[], right: readonly TextPiece[], columns: number): LineSpec => {
+	const availableColumns = columns - measurePieces(right);
+	const visible = truncatePieces(left, Math.max(availableColumns - 1, 0));
+	return {pieces: [...visible, gap(availableColumns - measurePieces(visible)), ...right]};
+};
+
+const namespaceEllipsis = safeLiteral('…');
+
+/** Fits `NAMESPACE/NAME` to the given width, truncating the namespace first. */
+export const fitQualifiedName = (namespace: SafeText | null, name: SafeText, columns: number): SafeText => {
+	const fullName = namespace === null ? name : safeText`${namespace}/${name}`;
+	if (namespace === null || getDisplayWidth(fullName) <= columns) {
+		return fitToWidth(fullName, columns);
+	}
+
+	const namespaceWidth = columns - getDisplayWidth(name) - 2;
+	return fitToWidth(safeText`${namespaceWidth < 3 ? safeLiteral('') : takeLeadingColumns(namespace, namespaceWidth)}${namespaceEllipsis}/${name}`, columns);
+};
+
+/** Model properties that contain enum values rather than display text. They are not redacted. */
+type ModelEnumKey = 'kind' | 'tone' | 'tones' | 'glyph';
+
+export const modelEnumKeys: ReadonlySet<string> = new Set<ModelEnumKey>(['kind', 'tone', 'tones', 'glyph']);
+
+type StringOrElement<T> = T extends string ? T : T extends ReadonlyArray<infer I> ? I : never;
+
+/** Maps `string` to `never`, so that arbitrary text cannot bypass redaction in an enum property. */
+type LiteralOnly<T> = string extends StringOrElement<T> ? never : T;
+
+/** A model after redaction: every string except enum values becomes `SafeText`. */
+export type SafeModel<T> = T extends string
+	? SafeText
+	: T extends readonly unknown[]
+		? {readonly [I in keyof T]: SafeModel<T[I]>}
+		: T extends object
+			? {readonly [K in keyof T]: K extends ModelEnumKey ? LiteralOnly<T[K]> : SafeModel<T[K]>}
+			: T;
+
+export type ViewProperties<Model> = {readonly model: SafeModel<Model>; readonly columns: number; readonly height: number};

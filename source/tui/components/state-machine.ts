@@ -1,0 +1,19 @@
+import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth} from '../../shared/text-layout.ts';
+import type {Tone} from '../theme.ts';
+import {blankLine, gap, line, piece, type LineSpec} from './span.ts';
+
+/** The state diagram and the status transitions of each revision. */
+type StateDiagramModel = {
+	readonly drawing: ReadonlyArray<ReadonlyArray<{readonly text: SafeText; readonly tone: Tone}>>;
+	readonly paths: ReadonlyArray<{readonly revision: SafeText; readonly transitions: SafeText; readonly note: SafeText}>;
+};
+
+export const renderStateDiagram = ({drawing, paths}: StateDiagramModel): LineSpec[] => [
+	line(gap(1), piece(safeLiteral('Revision states (current state in brackets)'), 'strong')),
+	blankLine,
+	...drawing.map(row => line(gap(1), ...row.map(({text, tone}) => piece(text, tone)))),
+	blankLine,
+	line(gap(1), piece(safeLiteral('Transitions by revision'), 'strong')),
+	...paths.map(({revision, transitions: way, note}) => line(gap(1), piece(fitToWidth(revision, 5, 'right'), 'strong'), gap(2), piece(way), gap(2), piece(note, 'quiet'))),
+];

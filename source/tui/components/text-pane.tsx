@@ -1,0 +1,126 @@
+import type {ReactElement} from 'react';
+import {joinSafeText, safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth, splitGraphemes, truncateEnd, wrapText} from '../../shared/text-layout.ts';
+import type {NoticeModel, TextModel} from '../state/text-pane.ts';
+import {useGlyphs, type Glyphs, type Tone} from '../theme.ts';
+import {Lines, renderParagraph} from './lines.tsx';
+import {blankLine, gap, justifyLine, line, piece, type LineSpec, type TextPiece, type ViewProperties} from './span.ts';
+
+type NoticeViewProperties = {
+	readonly model: {readonly title: SafeText; readonly hint: SafeText | null; readonly tone: Tone};
+	readonly columns: number;
+	readonly height: number;
+};
+
+/** Displays a loading message or an error in place of the screen content. */
+export const NoticeView = ({model: {title, hint, tone}, columns, height}: NoticeViewProperties): ReactElement => <Lines
+	lines={[blankLine, ...renderParagraph(title, columns, {tone}), ...hint === null ? [] : renderParagraph(hint, columns)]}
+	columns={columns}
+	height={height}
+/>;
+
+/** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
+type PaneView = {
+	readonly lines: readonly SafeText[];
+	/** The right-hand lines and the width of each side in a split view; otherwise null. */
+	readonly beside: {readonly lines: readonly SafeText[]; readonly columns: number} | null;
+	readonly left: number;
+	readonly wrap: boolean;
+	readonly cursorAt: number | null;
+	readonly matchAt: number | null;
+	/** The style of each line, or null if all are unstyled. */
+	readonly tones: readonly Tone[] | null;
+};
+
+const dropLeadingColumns = (text: SafeText, columns: number): SafeText => {
+	let offset = 0;
+	let width = 0;
+	for (const grapheme of splitGraphemes(text)) {
+		if (width >= columns) {
+			break;
+		}
+
+		offset += grapheme.length;
+		width += getDisplayWidth(grapheme);
+	}
+
+	return columns === 0 ? text : sliceSafeText(text, offset);
+};
+
+/** Matches leading spaces and a marker such as `-`, `+` or `▲`. */
+const lineMarkerPattern = /^ *[+\-<>▲◆✔✖] /v;
+
+/** Wraps a line and aligns continuation rows with the text after its marker. */
+const wrapWithHangingIndent = (text: SafeText, availableColumns: number): readonly SafeText[] => {
+	const {length} = lineMarkerPattern.exec(text)?.[0] ?? '';
+	return length === 0 || length > availableColumns / 2
+		? wrapText(text, availableColumns)
+		: wrapText(sliceSafeText(text, length), availableColumns - length).map((row, index) => joinSafeText([index === 0 ? sliceSafeText(text, 0, length) : gap(length).text, row]));
+};
+
+/** Scrolls a diff line horizontally while keeping its marker visible. */
+const scrollAfterMarker = (text: SafeText, left: number): SafeText => {
+	const {length} = lineMarkerPattern.exec(text)?.[0] ?? /^ {0,2}/v.exec(text)![0];
+	return joinSafeText([sliceSafeText(text, 0, length), dropLeadingColumns(sliceSafeText(text, length), left)]);
+};
+
+const wrapOrScrollLine = (text: SafeText, {wrap: shouldWrap, left, cursorAt}: PaneView, availableColumns: number): readonly SafeText[] => {
+	const rows = shouldWrap ? wrapWithHangingIndent(text, availableColumns) : [cursorAt === null ? dropLeadingColumns(text, left) : scrollAfterMarker(text, left)];
+	return rows.length === 0 ? [safeLiteral('')] : rows;
+};
+
+const renderPaneLine = (pane: PaneView, index: number, {room: availableColumns, tone, wall}: {readonly room: number; readonly tone: Tone; readonly wall: SafeText}): ReadonlyArray<readonly TextPiece[]> => {
+	const text = pane.lines[index]!;
+	if (pane.beside === null) {
+		return wrapOrScrollLine(text, pane, availableColumns).map(row => [piece(truncateEnd(row, availableColumns), tone)]);
+	}
+
+	const {columns, lines} = pane.beside;
+	const [leftRows, rightRows] = [wrapOrScrollLine(text, pane, columns), wrapOrScrollLine(lines[index] ?? safeLiteral(''), pane, columns)];
+	return Array.from({length: Math.max(leftRows.length, rightRows.length)}, (_, row) => [
+		piece(fitToWidth(leftRows[row] ?? safeLiteral(''), columns), tone), gap(1), piece(wall, 'quiet'), gap(1), piece(truncateEnd(rightRows[row] ?? safeLiteral(''), columns), tone),
+	]);
+};
+
+export const renderTextPane = (pane: PaneView, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
+	const availableColumns = columns - 3;
+	const lines: LineSpec[] = [];
+	for (const index of pane.lines.keys()) {
+		if (lines.length >= height) {
+			break;
+		}
+
+		const isMarked = pane.matchAt === index || pane.cursorAt === index;
+		const marker = isMarked ? piece(glyphs.cursor, 'accent') : gap(1);
+		const tone = pane.matchAt === index ? 'strong' : pane.tones?.[index] ?? 'plain';
+		for (const [part, pieces] of renderPaneLine(pane, index, {room: availableColumns, tone, wall: glyphs.wall}).entries()) {
+			lines.push({pieces: [part === 0 ? marker : gap(1), gap(1), ...pieces], selected: pane.cursorAt === index});
+		}
+	}
+
+	return lines.slice(0, height);
+};
+
+/** Scrollable text with a title. `where` is the scroll position and `aside` is an optional legend. */
+type TextViewModel = {
+	readonly title: SafeText;
+	readonly where: SafeText;
+	readonly aside: SafeText | null;
+	readonly pane: Omit<PaneView, 'tones'>;
+	readonly tones: readonly Tone[] | null;
+};
+
+type TextViewProperties = {readonly model: TextViewModel; readonly columns: number; readonly height: number};
+
+/** Renders scrollable text such as values, a manifest or a diff. */
+export const TextView = ({model: {title, where, aside, pane, tones}, columns, height}: TextViewProperties): ReactElement => {
+	const glyphs = useGlyphs();
+	const titleLine = justifyLine([gap(1), piece(title, 'strong')], [piece(where, 'quiet'), gap(1)], columns);
+	const legendLine = aside === null ? blankLine : line(gap(1), piece(aside, 'quiet'));
+	return <Lines lines={[titleLine, legendLine, ...renderTextPane({...pane, tones}, columns, height - 2, glyphs)]} columns={columns} height={height}/>;
+};
+
+/** The view for any screen that shows one text, or a notice until that text has loaded. */
+export const TextScreenView = ({model: {body}, columns, height}: ViewProperties<{readonly body: TextModel | NoticeModel}>): ReactElement => body.kind === 'said'
+	? <NoticeView model={body} columns={columns} height={height}/>
+	: <TextView model={body} columns={columns} height={height}/>;

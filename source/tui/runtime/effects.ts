@@ -1,0 +1,258 @@
+import {planGroup} from '../../actions/group/collect.ts';
+import {executeGroup} from '../../actions/group/execute.ts';
+import {formatPlanDiffs, type FormattedPlan} from '../../actions/plan/format.ts';
+import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
+import {executeAction, planAction} from '../../actions/registry.ts';
+import {listRepairs} from '../../actions/repair/collect.ts';
+import {listLocalBackups} from '../../actions/undo/backups.ts';
+import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
+import {compareLoadedRevisions} from '../../diff/collect.ts';
+import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
+import {inspectDriftFromHistory} from '../../drift/collect.ts';
+import {buildDriftSection, buildHealthSection, formatDriftReadErrors, formatReadyCount, formatUnusedRules, getHealthRank, sortSectionsByAttention, type ResourceSection} from '../../drift/format.ts';
+import {renderSideBySide} from '../../drift/side-by-side.ts';
+import type {ObjectDrift} from '../../drift/types.ts';
+import type {HelmBinary, Hook} from '../../helm/types.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import {getRecordReleaseName} from '../../release/history/identity.ts';
+import {buildReleaseRow, groupRecordsByRelease} from '../../release/history/summaries.ts';
+import type {ReleaseRow} from '../../release/history/types.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import {readReleaseJournal} from '../../session/journal.ts';
+import {listReleases} from '../../session/list-releases.ts';
+import {readRecords, withCachedPayload} from '../../session/load-history.ts';
+import {readRevisionPart} from '../../session/show-part.ts';
+import type {Session} from '../../session/types.ts';
+import {isList, type JsonValue} from '../../shared/json.ts';
+import {printYaml} from '../../shared/print-yaml.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
+import {triageRelease} from '../../triage/collect.ts';
+import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
+import {triageAndWatchLock} from '../../triage/watch.ts';
+import type {DiffText, DriftText, EffectSignatures, IndexedResourceBlock, RecordPartName, RecordPartText, ReleaseName, ResourceYaml} from '../state/effect.ts';
+import type {EffectHandlers} from './runner.ts';
+
+/** After this time, a diff falls back to a summary. The field diff and the line diff each get the full budget. */
+const diffTimeoutMs = 2000;
+
+/**
+ * Diffs two revisions and formats the result. Values are redacted here because the screen does not know their field
+ * paths.
+ */
+async function * loadRevisionDiff(session: Session, {history, before, after, all}: EffectSignatures['read-diff']['input'], signal: AbortSignal): AsyncTask<DiffText> {
+	const result = yield * forwardProgress(compareLoadedRevisions(session, {history}, {
+		before, after, all, limit: diffTimeoutMs,
+	}, signal));
+	if (!result.ok) {
+		return result;
+	}
+
+	const diff = result.value;
+	const deadline = performance.now() + diffTimeoutMs;
+	const lines = formatRevisionDiff(diff, {redactor: session.redactor, isLate: () => performance.now() >= deadline});
+	const errorLines = diff.faults.map(({revision, message}) => [createStyledLine(`Revision ${revision ?? '·'}: ${message}`, 'bad')]);
+	return ok({
+		before: diff.before, after: diff.after, summary: formatDiffSummary(diff.summary), lines: joinLineBlocks([...errorLines, ...lines.length === 0 ? [] : [lines]]),
+	});
+}
+
+/** Formats each resource and records its index in the drift report. */
+function buildResourceBlocks(objects: readonly ObjectDrift[], format: (object: ObjectDrift) => ResourceSection): readonly IndexedResourceBlock[] {
+	return objects.map((object, index) => ({...format(object), object: index}));
+}
+
+/**
+ * Compares a release with its live resources and formats the result. Values are redacted here because the screen does
+ * not know their field paths.
+ */
+async function * loadDriftText(session: Session, {history, revision, server}: EffectSignatures['read-drift']['input'], signal: AbortSignal): AsyncTask<DriftText> {
+	const result = yield * forwardProgress(inspectDriftFromHistory(createCachedSession(session), {history}, {revision, server}, signal));
+	if (!result.ok) {
+		return result;
+	}
+
+	const report = result.value;
+	const drift = buildResourceBlocks(report.objects, object => buildDriftSection(object, session.redactor, true));
+	const live = buildResourceBlocks(report.objects, buildHealthSection);
+	const rank = ({object}: IndexedResourceBlock): number => getHealthRank(report.objects[object]!);
+	return signal.aborted
+		? fail('interrupted', 'The drift check was interrupted.')
+		: ok({
+			release: report.release,
+			server: report.method === 'server',
+			summary: report.summary,
+			ready: formatReadyCount(report),
+			objects: report.objects,
+			drift: sortSectionsByAttention(drift),
+			live: live.toSorted((a, b) => rank(a) - rank(b)),
+			rules: formatUnusedRules(report, false),
+			readErrors: formatDriftReadErrors(report),
+		});
+}
+
+/** Formats the stored and live versions of a resource as redacted side-by-side YAML. It makes no API requests. */
+async function * loadResourceYaml({redactor}: Pick<Session, 'redactor'>, {object}: EffectSignatures['read-object']['input'], signal: AbortSignal): AsyncTask<ResourceYaml> {
+	yield createProgressStep('formatting the resource');
+	return signal.aborted
+		? fail('interrupted', 'Formatting the resource was interrupted.')
+		: ok({address: object.address, rows: [...renderSideBySide(object, redactor)]});
+}
+
+/** Wraps a local file read as an effect that reports one progress step. */
+async function * readWithProgress<T>(label: string, read: () => Promise<Result<T>>): AsyncTask<T> {
+	yield createProgressStep(label);
+	return read();
+}
+
+/** Reads the audit entries of a release from the local journal, oldest first. */
+const loadAuditEntries = (session: Session, release: ReleaseName): AsyncTask<readonly AuditEntry[]> => readWithProgress('reading the journal', async () => {
+	const entries = await readReleaseJournal(session, release);
+	return entries.ok ? ok(buildAuditEntries(entries.value)) : entries;
+});
+
+/** Lists the local backups of a release, or of all releases if `release` is null. */
+const loadBackupList = (session: Session, release: ReleaseName | null): AsyncTask<readonly LocalBackup[]> => readWithProgress('reading backups', async () => listLocalBackups(session, release));
+
+const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastRun, manifest}: Hook): string => [
+	`# ${kind}/${name}`,
+	`# events: ${events.join(', ')}; weight: ${weight}${policies.length === 0 ? '' : `; delete policy: ${policies.join(', ')}`}`,
+	`# last run: ${lastRun.phase === '' ? 'none recorded' : `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`}`,
+	manifest.trim(),
+].join('\n');
+
+const emptyPartMessages: Readonly<Record<RecordPartName, string>> = {
+	values: 'No user-supplied values. The chart defaults apply.',
+	'all-values': 'The chart has no values.',
+	manifest: 'The manifest is empty.',
+	hooks: 'This revision has no hooks.',
+};
+
+function formatRecordPart(part: RecordPartName, value: JsonValue): string {
+	if (value === null || value === '' || (isList(value) && value.length === 0)) {
+		return emptyPartMessages[part];
+	}
+
+	if (part === 'hooks') {
+		// For hooks, the value is the hook list of the release record, with redacted manifests.
+		return (value as unknown as readonly Hook[]).map(hook => formatHook(hook)).join('\n---\n');
+	}
+
+	if (typeof value === 'string') {
+		return value;
+	}
+
+	const text = printYaml(value);
+	return text === '{}\n' ? emptyPartMessages[part] : text;
+}
+
+/** Returns the values, manifest or hooks of a revision as redacted text. */
+async function * loadRecordPart(session: Session, {history, revision, part}: EffectSignatures['read-part']['input'], signal: AbortSignal): AsyncTask<RecordPartText> {
+	yield {
+		kind: 'progress', what: 'reading the release record', done: 0, total: null,
+	};
+	const all = part === 'all-values';
+	const result = await readRevisionPart(session, {history, revision, part: all ? 'values' : part, all, reveal: false}, signal);
+	if (!result.ok) {
+		return result;
+	}
+
+	return ok({part, text: formatRecordPart(part, result.value.value)});
+}
+
+/**
+ * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
+ * paths.
+ */
+async function * loadFormattedPlan(session: Session, {actionRequest, release, acknowledge}: Omit<EffectSignatures['planAction']['input'], 'clientDead'>, signal: AbortSignal): AsyncTask<FormattedPlan> {
+	const result = yield * forwardProgress(planAction(session, actionRequest, {...release, acknowledge}, signal));
+	if (!result.ok) {
+		return result;
+	}
+
+	const formattedPlan = formatPlanDiffs(result.value, session.redactor);
+	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(formattedPlan);
+}
+
+async function * loadRepairOptions(session: Session, release: ReleaseName, signal: AbortSignal): AsyncTask<readonly RepairSuggestion[]> {
+	const result = yield * forwardProgress(listRepairs(session, release, signal));
+	return result.ok ? ok(result.value.offers) : result;
+}
+
+/** How long the cursor must stay on a release before its preview is loaded. */
+const previewDebounceMs = 150;
+
+/** Enough to load one screen of releases in two batches. */
+const maxConcurrentRecordReads = 16;
+
+const buildReleaseKey = (driver: string, namespace: string | null, name: string): string => `${driver}/${namespace ?? ''}/${name}`;
+
+/** Caches the storage objects of each listing by release, because every page of rows looks some of them up. */
+const releaseIndexCache = new WeakMap<readonly StoredObject[], ReadonlyMap<string, readonly StoredObject[]>>();
+
+const indexByRelease = (objects: readonly StoredObject[]): ReadonlyMap<string, readonly StoredObject[]> => {
+	const cached = releaseIndexCache.get(objects);
+	if (cached !== undefined) {
+		return cached;
+	}
+
+	const index = Map.groupBy(objects, object => buildReleaseKey(object.driver, object.namespace, getRecordReleaseName(object)));
+	releaseIndexCache.set(objects, index);
+	return index;
+};
+
+async function * findHelm({helm}: Session, signal: AbortSignal): AsyncTask<HelmBinary> {
+	yield {
+		kind: 'progress', what: 'looking for Helm', done: 0, total: null,
+	};
+	return helm === null ? fail('helm-missing', 'Helm is not available in this session.') : helm.find(signal);
+}
+
+/** Decodes the latest record of each given release and rebuilds its list row. */
+async function * loadReleaseDetails(session: Session, {rows, objects}: EffectSignatures['check-releases']['input'], signal: AbortSignal): AsyncTask<readonly ReleaseRow[]> {
+	const result = yield * readRecords(session, rows.map(({newest}) => newest.object), {limit: maxConcurrentRecordReads, what: 'reading records'}, signal);
+	if (!result.ok) {
+		return result;
+	}
+
+	const index = indexByRelease(objects);
+	const releaseObjects = rows.flatMap(({driver, namespace, name}) => index.get(buildReleaseKey(driver, namespace, name)) ?? []);
+	return ok(groupRecordsByRelease(releaseObjects.map(object => withCachedPayload(session, object))).map(group => buildReleaseRow(group)));
+}
+
+/** How long to watch a pending release for Helm client activity, unless `--watch-for` is set. */
+const defaultLockWatchSeconds = 20;
+
+/** Diagnoses a release. If it is pending, yields a preliminary diagnosis and then watches for Helm client activity. */
+async function * loadReleaseTriage(session: Session, {namespace, name, clientDead, settle}: EffectSignatures['triage-release']['input'], signal: AbortSignal): AsyncTask<EffectSignatures['triage-release']['value']> {
+	if (settle) {
+		await session.clock.sleep(previewDebounceMs, signal);
+	}
+
+	const query = {namespace, name, live: !settle};
+	const triageSession = {...session, clientDead};
+	return yield * (settle ? triageRelease(triageSession, query, signal) : triageAndWatchLock(triageSession, {...query, watchFor: session.watchFor ?? defaultLockWatchSeconds}, signal));
+}
+
+/**
+ * Binds the effect handlers to a session. The `clientDead` override is passed per effect because it applies to one
+ * pending revision, not to the whole session.
+ */
+export const createEffectHandlers = (session: Session): EffectHandlers => ({
+	'find-helm': (_, signal) => findHelm(session, signal),
+	'list-releases': ({namespace}, signal) => listReleases(session, {namespace, check: false}, signal),
+	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
+	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
+	'read-part': (input, signal) => loadRecordPart(session, input, signal),
+	'read-drift': (input, signal) => loadDriftText(session, input, signal),
+	'read-object': (input, signal) => loadResourceYaml(session, input, signal),
+	'read-diff': (input, signal) => loadRevisionDiff(session, input, signal),
+	'read-acts': input => loadAuditEntries(session, input),
+	'list-repairs': ({clientDead, ...release}, signal) => loadRepairOptions({...session, clientDead}, release, signal),
+	'list-backups': ({release}) => loadBackupList(session, release),
+	planAction: ({clientDead, ...input}, signal) => loadFormattedPlan({...session, clientDead}, input, signal),
+	'plan-group': ({releases, ...input}, signal) => planGroup(session, {...input, releases: releases.map(release => ({...release, to: null}))}, signal),
+	'execute-group': (input, signal) => executeGroup(session, input, signal),
+	execute: ({clientDead, actionRequest, plan}, signal) => executeAction({...session, clientDead}, actionRequest, plan, signal),
+});

@@ -1,0 +1,97 @@
+import type {TextProps} from 'ink';
+import {createContext, useContext} from 'react';
+import {safeLiteral, type SafeText} from '../shared/safe-text.ts';
+
+/** A status icon, always displayed next to a text label. */
+type StatusGlyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
+
+export type Glyphs = {
+	readonly status: Readonly<Record<StatusGlyph, SafeText>>;
+	/** The width of a status icon in columns. */
+	readonly statusWidth: number;
+	readonly cursor: SafeText;
+	readonly rule: SafeText;
+	readonly caret: SafeText;
+	readonly separator: SafeText;
+	readonly crumb: SafeText;
+	/** The vertical divider between two panes. */
+	readonly wall: SafeText;
+	/** Replaces non-ASCII characters if the terminal does not support UTF-8. */
+	readonly draw: (text: SafeText) => SafeText;
+};
+
+const unicodeGlyphs: Glyphs = {
+	status: {
+		fine: safeLiteral('✔'), attention: safeLiteral('▲'), broken: safeLiteral('✖'), progress: safeLiteral('◷'), unreadable: safeLiteral('◆'), gone: safeLiteral('○'),
+	},
+	statusWidth: 1,
+	cursor: safeLiteral('▸'),
+	rule: safeLiteral('─'),
+	caret: safeLiteral('▏'),
+	separator: safeLiteral('·'),
+	crumb: safeLiteral('›'),
+	wall: safeLiteral('│'),
+	draw: text => text,
+};
+
+/** Any non-ASCII character not listed here becomes a question mark. */
+const asciiReplacements: Readonly<Record<string, string>> = {
+	'✔': 'ok', '▲': '!', '✖': 'x', '◷': '..', '◆': '??', '○': '--', '▸': '>', '◂': '<', '▾': 'v', '▴': '^', '─': '-', '│': '|', '┬': '+', '┼': '+', '┴': '+', '╪': '#', '┌': '+', '┐': '+', '└': '+', '┘': '+', '├': '+', '┤': '+',
+	'⋮': ':', '·': '.', '›': '>', '…': '~', '⏎': 'Enter', '↑': 'Up', '↓': 'Down', '←': 'Left', '→': '->', '⟨': '<', '⟩': '>', '▏': '_', '█': '#', '≥': '>=', '“': '"', '”': '"', '‘': '\'', '’': '\'', '–': '-', '—': '-', ' ': ' ',
+};
+
+const toAscii = (text: SafeText): SafeText => /^[\u{20}-\u{7E}]*$/v.test(text)
+	? text
+	// The cast is safe because every replacement is a constant.
+	: text.normalize('NFC').replaceAll(/[^\u{20}-\u{7E}]/gv, grapheme => asciiReplacements[grapheme] ?? '?') as SafeText;
+
+const asciiGlyphs: Glyphs = {
+	status: {
+		fine: safeLiteral('ok'), attention: safeLiteral('! '), broken: safeLiteral('x '), progress: safeLiteral('..'), unreadable: safeLiteral('??'), gone: safeLiteral('--'),
+	},
+	statusWidth: 2,
+	cursor: safeLiteral('>'),
+	rule: safeLiteral('-'),
+	caret: safeLiteral('_'),
+	separator: safeLiteral('.'),
+	crumb: safeLiteral('>'),
+	wall: safeLiteral('|'),
+	draw: toAscii,
+};
+
+export const getGlyphs = (supportsUnicode: boolean): Glyphs => supportsUnicode ? unicodeGlyphs : asciiGlyphs;
+
+/** Requires a UTF-8 locale. Excludes `dumb` terminals and the Linux console, whose font lacks the glyphs. */
+export const supportsUnicode = (environment: Readonly<Record<string, string | undefined>>): boolean => {
+	// The first non-empty variable takes precedence, as in the C library.
+	const locale = ['LC_ALL', 'LC_CTYPE', 'LANG'].map(name => environment[name] ?? '').find(value => value !== '') ?? '';
+	return /utf-?8/iv.test(locale) && !['dumb', 'linux'].includes(environment['TERM'] ?? '');
+};
+
+export const isColorDisabled = (environment: Readonly<Record<string, string | undefined>>): boolean => (environment['NO_COLOR'] ?? '') !== '';
+
+const GlyphContext = createContext<Glyphs>(getGlyphs(true));
+
+export const GlyphProvider = GlyphContext.Provider;
+
+export const useGlyphs = (): Glyphs => useContext(GlyphContext);
+
+/** Semantic text styles. Components use these names instead of colors. */
+export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' | 'progress' | 'odd' | 'gone' | 'accent';
+
+/**
+ * Uses only the 16 standard terminal colors, which stay readable on light and dark backgrounds. Color never conveys
+ * meaning on its own.
+ */
+export const toneProps: Readonly<Record<Tone, Omit<TextProps, 'children'>>> = {
+	plain: {},
+	strong: {bold: true},
+	quiet: {dimColor: true},
+	bad: {color: 'red'},
+	attention: {color: 'yellow'},
+	fine: {color: 'green'},
+	progress: {color: 'cyan'},
+	odd: {color: 'magenta'},
+	gone: {dimColor: true},
+	accent: {color: 'cyan', bold: true},
+};

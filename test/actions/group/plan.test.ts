@@ -1,0 +1,182 @@
+import fc from 'fast-check';
+import {describe, expect, it} from 'vitest';
+import {buildFinalMemberOutcome, createInitialGroupOutcome, findMemberBlockReason, getGroupError, shouldAbortGroup, updateMemberOutcome} from '../../../source/actions/group/outcome.ts';
+import {buildGroupPlan, formatGroupScope, sortReleasesByDependencies} from '../../../source/actions/group/plan.ts';
+import type {GroupMember, GroupOutcome, MemberState} from '../../../source/actions/group/types.ts';
+import {findGraphCycles} from '../../../source/config/read-values.ts';
+import {findTransitiveDependencies, findTransitiveDependents, noDependencies, type Dependencies} from '../../../source/config/types.ts';
+import {fail} from '../../../source/shared/result.ts';
+
+const memberOf = (release: string, changes: Partial<GroupMember> = {}): GroupMember => {
+	const [namespace, name] = release.split('/') as [string, string];
+	return {
+		release, reference: {namespace, name, revision: null, driver: 'secret'}, after: [], named: true, from: 2, to: 1, skip: null, plan: null, reasons: [], ...changes,
+	};
+};
+
+const planOf = (...members: readonly GroupMember[]) => buildGroupPlan({
+	action: 'rollback', members, notes: [], resumes: null, location: 'kind',
+});
+
+const three = planOf(memberOf('shop/db'), memberOf('shop/api', {after: ['shop/db']}), memberOf('shop/web', {after: ['shop/db', 'shop/api']}));
+
+const outcomeOf = (states: Readonly<Record<string, MemberState>>, stopping = false): GroupOutcome => {
+	let outcome = createInitialGroupOutcome(three);
+	for (const [release, state] of Object.entries(states)) {
+		outcome = updateMemberOutcome(outcome, release, {state, why: null});
+	}
+
+	return {...outcome, stopping, phase: 'done'};
+};
+
+describe('what is typed to confirm a group', () => {
+	it.each([
+		[['shop/a'], '1 release in shop'],
+		[['shop/a', 'shop/b', 'shop/c'], '3 releases in shop'],
+		[['shop/a', 'pay/b'], '2 releases in pay and shop'],
+		[['c/a', 'b/a', 'a/a', 'a/b'], '4 releases in a, b and c'],
+		[['d/a', 'c/a', 'b/a', 'a/a', 'a/b'], '5 releases in 4 namespaces'],
+	])('%j', (releases, words) => {
+		expect(formatGroupScope(releases)).toBe(words);
+	});
+});
+
+describe('the digest of a group', () => {
+	it('is about order, what comes after what, and what is skipped', () => {
+		const [db, api] = [memberOf('shop/db'), memberOf('shop/api')];
+		const digests = [
+			planOf(db, api),
+			planOf(api, db),
+			planOf(db, {...api, after: ['shop/db']}),
+			planOf(db, {...api, skip: 'done'}),
+			planOf(db),
+			buildGroupPlan({
+				action: 'uninstall', members: [db, api], notes: [], resumes: null, location: 'kind',
+			}),
+		].map(({digest}) => digest);
+		expect(new Set(digests).size).toBe(digests.length);
+		expect(planOf(db, {...api, skip: 'for another reason'}).digest).toBe(planOf(db, {...api, skip: 'done'}).digest);
+	});
+});
+
+describe('a release whose turn it is', () => {
+	it.each([['failed', true], ['moved', true], ['blocked', true], ['not-run', true], ['done', false], ['skipped', false]] as const)('after one that is %s: blocked is %s', (state, blocked) => {
+		expect(findMemberBlockReason(three.members[1]!, outcomeOf({'shop/db': state})) !== null).toBe(blocked);
+	});
+
+	it('ends as its problem says', () => {
+		expect(buildFinalMemberOutcome(null, null).state).toBe('done');
+		expect(buildFinalMemberOutcome(fail('action-failed', 'x').problem, null).state).toBe('failed');
+		expect(buildFinalMemberOutcome(fail('moved', 'x').problem, null).state).toBe('moved');
+		expect(buildFinalMemberOutcome(fail('plan-stopped', 'x').problem, null).state).toBe('moved');
+		expect(buildFinalMemberOutcome(fail('unreachable', 'x').problem, null).state).toBe('not-run');
+		expect(buildFinalMemberOutcome(fail('interrupted', 'x').problem, null)).toMatchObject({state: 'not-run', why: 'the group was stopped before it'});
+	});
+
+	it('ends the group where any other would meet the same trouble', () => {
+		expect(shouldAbortGroup(fail('unreachable', 'x').problem)).toBe(true);
+		expect(shouldAbortGroup(fail('state-unwritable', 'x').problem)).toBe(true);
+		expect(shouldAbortGroup(fail('action-failed', 'x').problem)).toBe(false);
+		expect(shouldAbortGroup(fail('moved', 'x').problem)).toBe(false);
+		expect(shouldAbortGroup(fail('forbidden', 'x').problem)).toBe(false);
+	});
+});
+
+describe('the end of a group', () => {
+	const all = {'shop/db': 'done', 'shop/api': 'done', 'shop/web': 'done'} as const;
+
+	it.each([
+		[all, false, null],
+		[all, true, null],
+		[{...all, 'shop/db': 'skipped'}, false, null],
+		[{...all, 'shop/web': 'failed'}, false, 'action-failed'],
+		[{...all, 'shop/api': 'failed', 'shop/web': 'moved'}, true, 'action-failed'],
+		[{...all, 'shop/api': 'moved', 'shop/web': 'blocked'}, false, 'moved'],
+		[{...all, 'shop/web': 'not-run'}, true, 'interrupted'],
+	] as const)('%j, stopped %s: %s', (states, stopping, code) => {
+		expect(getGroupError(outcomeOf(states, stopping))?.code ?? null).toBe(code);
+	});
+
+	it('has the problem that kept one from being run, where nothing failed', () => {
+		const {problem} = fail('unreachable', 'The cluster does not answer.');
+		const outcome = updateMemberOutcome(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {...buildFinalMemberOutcome(problem, null)});
+		expect(getGroupError(outcome)).toMatchObject({code: 'unreachable', message: '1 of 3 releases is rolled back; 2 were not run.\nshop/api was not run: The cluster does not answer.\nshop/web was not run: the group was stopped.'});
+	});
+});
+
+const shop: Dependencies = new Map([
+	['shop/web', ['shop/api']],
+	['shop/api', ['shop/db', 'shop/cache']],
+	['shop/jobs', ['shop/db']],
+]);
+
+const releases = Array.from({length: 8}, (_, index) => `a/r${index}`);
+
+const dependenciesOf = (pairs: ReadonlyArray<readonly [number, number]>): Dependencies => {
+	const edges = pairs.filter(([one, other]) => one !== other);
+	return new Map(releases.map((release, index) => [release, edges.filter(pair => Math.max(...pair) === index).map(pair => releases[Math.min(...pair)]!)]));
+};
+
+/** A need of a release is always one of a smaller number, which cannot go in a circle. */
+const withoutCircle = fc.array(fc.tuple(fc.nat(7), fc.nat(7)), {maxLength: 20}).map(pairs => dependenciesOf(pairs));
+
+const names = (ordered: ReturnType<typeof sortReleasesByDependencies>): readonly string[] => ordered.map(({release}) => release);
+
+describe('what a release needs', () => {
+	it('is what its needs need too', () => {
+		expect([...findTransitiveDependencies('shop/web', shop)].toSorted()).toEqual(['shop/api', 'shop/cache', 'shop/db']);
+		expect([...findTransitiveDependencies('shop/db', shop)]).toEqual([]);
+	});
+
+	it('is seen from the other side as its dependents', () => {
+		expect([...findTransitiveDependents('shop/db', shop)].toSorted()).toEqual(['shop/api', 'shop/jobs', 'shop/web']);
+		expect([...findTransitiveDependents('shop/web', shop)]).toEqual([]);
+	});
+
+	it('never goes in a circle, however long it is', () => {
+		const chain = new Map(Array.from({length: 500}, (_, index) => [`a/n${index}`, [`a/n${index + 1}`]]));
+		expect(findGraphCycles(chain)).toEqual([]);
+		expect(findGraphCycles(new Map([...chain, ['a/n500', ['a/n498']]]))).toEqual([['a/n498', 'a/n499', 'a/n500', 'a/n498']]);
+	});
+});
+
+describe('the order of a group', () => {
+	it('is what others need first for a rollback, with what each comes after', () => {
+		expect(sortReleasesByDependencies(['shop/web', 'shop/jobs', 'shop/api', 'shop/db'], shop, 'rollback')).toEqual([
+			{release: 'shop/db', after: []},
+			{release: 'shop/jobs', after: ['shop/db']},
+			{release: 'shop/api', after: ['shop/db']},
+			{release: 'shop/web', after: ['shop/api', 'shop/db']},
+		]);
+	});
+
+	it('is the other way round for an uninstall', () => {
+		expect(sortReleasesByDependencies(['shop/db', 'shop/api', 'shop/web'], shop, 'uninstall')).toEqual([
+			{release: 'shop/web', after: []},
+			{release: 'shop/api', after: ['shop/web']},
+			{release: 'shop/db', after: ['shop/api', 'shop/web']},
+		]);
+	});
+
+	it('holds through a release that is not in the group', () => {
+		expect(names(sortReleasesByDependencies(['shop/web', 'shop/db'], shop, 'rollback'))).toEqual(['shop/db', 'shop/web']);
+	});
+
+	it('is that of the command line where nothing needs anything', () => {
+		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], noDependencies, 'rollback'))).toEqual(['b/b', 'a/a', 'c/c']);
+		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], shop, 'uninstall'))).toEqual(['b/b', 'a/a', 'c/c']);
+	});
+
+	it('has every release once and after those that it comes after, whatever needs what', () => {
+		fc.assert(fc.property(withoutCircle, fc.shuffledSubarray(releases), fc.constantFrom('rollback' as const, 'uninstall' as const), (needs, group, action) => {
+			expect(findGraphCycles(needs)).toEqual([]);
+			const ordered = sortReleasesByDependencies(group, needs, action);
+			expect(names(ordered).toSorted()).toEqual(group.toSorted());
+			for (const [index, {release, after}] of ordered.entries()) {
+				expect(after.every(other => names(ordered).indexOf(other) < index)).toBe(true);
+				const wanted = action === 'rollback' ? findTransitiveDependencies(release, needs) : findTransitiveDependents(release, needs);
+				expect(after.toSorted()).toEqual(group.filter(other => wanted.has(other)).toSorted());
+			}
+		}));
+	});
+});

@@ -1,0 +1,86 @@
+/** A lock on a server in memory, reached over HTTP as a cluster is, with the state folder on disk: for tests of answers that are not what a plan hopes for. */
+import {mkdtemp, rm} from 'node:fs/promises';
+import {tmpdir} from 'node:os';
+import path from 'node:path';
+import {createKubernetesCluster} from '../../../source/kubernetes/cluster.ts';
+import {createDiscoveryCache} from '../../../source/kubernetes/discovery.ts';
+import {createKubernetesObjectWriter} from '../../../source/kubernetes/object-writer.ts';
+import {createKubernetesReleaseStore} from '../../../source/release/storage/reader.ts';
+import {createKubernetesReleaseWriter} from '../../../source/release/storage/writer.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {createFileSystem} from '../../../source/startup/local.ts';
+import {reach} from '../../kubernetes/reach.ts';
+import {worldOf} from '../../shared/rollback-world.ts';
+import {answerToReview, everything} from '../../support/contracts/api-reviews.ts';
+import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';
+import type {ApiObject, ApiReply, ApiRequest, ApiServerOptions} from '../../support/contracts/api-types.ts';
+import {began, marks, recordOf, type Told} from '../plan/release.ts';
+import {stuck} from './writes-world.ts';
+
+export type ServedWorld = {
+	readonly session: Session;
+	readonly server: ApiServer;
+	/** The state folder's parent, as XDG_STATE_HOME. */
+	readonly home: string;
+	/** Sees every request first from now on; null for the server's own answers. */
+	readonly script: (before: ((request: ApiRequest) => ApiReply | null) | null) => void;
+	readonly close: () => Promise<void>;
+};
+
+const iso = (seconds: number): string => new Date(began + (seconds * 1000)).toISOString().replace('.000', '');
+
+/** Records on the server, an hour old; without others: revision 3 pending and whole live, 2 deployed, 1 superseded. `groups`: what it serves beyond the core. */
+export const servedWorld = async (records: readonly Told[] = stuck, groups: ApiServerOptions['groups'] = {}): Promise<ServedWorld> => {
+	let scripted: ((request: ApiRequest) => ApiReply | null) | null = null;
+	const server = await startApiServer({
+		now: () => began + 3_600_000,
+		groups,
+		before: request => scripted?.(request) ?? answerToReview(request, {rules: () => ({resourceRules: everything, incomplete: false}), allowed: () => true, person: 'jo@example.test'}),
+	});
+	for (const told of records) {
+		const {raw} = recordOf(told);
+		const {metadata, ...record} = JSON.parse(raw) as ApiObject;
+		const {resourceVersion: _, ...kept} = metadata;
+		server.put({...record, metadata: {...kept, creationTimestamp: iso(told.revision * 60)}});
+	}
+
+	for (const name of ['web', 'new']) {
+		server.put({
+			apiVersion: 'v1',
+			kind: 'ConfigMap',
+			metadata: {
+				name,
+				namespace: 'shop',
+				annotations: marks,
+				labels: {'app.kubernetes.io/managed-by': 'Helm'},
+			},
+		});
+	}
+
+	const home = await mkdtemp(path.join(tmpdir(), 'helm-triage-served-'));
+	const connection = reach(server.url, {options: {requestTimeout: 2000}});
+	const store = createKubernetesReleaseStore(connection, {driver: 'secret', namespace: 'shop'});
+	const {session} = worldOf(records);
+	return {
+		server,
+		home,
+		session: {
+			...session,
+			location: {...session.location, server: server.url},
+			store,
+			writer: createKubernetesReleaseWriter(connection, store),
+			objects: createKubernetesObjectWriter(connection, createDiscoveryCache(connection)),
+			cluster: createKubernetesCluster(connection, {context: 'kind', server: server.url, namespace: 'shop'}),
+			helm: null,
+			files: createFileSystem({HOME: home, XDG_STATE_HOME: home}),
+		},
+		script(before) {
+			scripted = before;
+		},
+		async close() {
+			connection.close();
+			await server.close();
+			await rm(home, {recursive: true, force: true});
+		},
+	};
+};

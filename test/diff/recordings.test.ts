@@ -1,0 +1,69 @@
+/** Every pair of neighbouring revisions that was recorded from real Helm. */
+import {existsSync, readdirSync, readFileSync} from 'node:fs';
+import path from 'node:path';
+import {describe, expect, it} from 'vitest';
+import {compareDocuments, pairDocuments, resolveDocumentAddresses, type AddressedDocument} from '../../source/diff/documents.ts';
+import type {ObjectDiff} from '../../source/diff/types.ts';
+import type {Release} from '../../source/helm/types.ts';
+import {splitManifest} from '../../source/manifest/split.ts';
+import {parseObjectDump} from '../../source/release/input/read-objects.ts';
+import {decodeRecord} from '../../source/release/record/decode-record.ts';
+import {formatFieldPath} from '../../source/shared/field-path.ts';
+
+const scenarios = path.join(import.meta.dirname, '../../fixtures/scenarios');
+
+const releasesIn = (scenario: string): readonly Release[] => {
+	const file = path.join(scenarios, scenario, 'records.yaml');
+	return existsSync(file)
+		? parseObjectDump(readFileSync(file, 'utf8'), 'records.yaml').records
+			.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
+			.filter(release => release !== null)
+			.toSorted((a, b) => (a.version ?? 0) - (b.version ?? 0))
+		: [];
+};
+
+const placed = (release: Release): readonly AddressedDocument[] => resolveDocumentAddresses({
+	manifest: splitManifest(release.manifest),
+	hooks: release.hooks.flatMap(({manifest}) => splitManifest(manifest)),
+	namespace: release.namespace ?? 'default',
+}, []);
+
+const diff = (before: Release, after: Release): readonly ObjectDiff[] => pairDocuments(placed(before), placed(after)).map(pair => {
+	return compareDocuments(pair);
+});
+
+const opposite = {
+	added: 'removed', removed: 'added', changed: 'changed', differs: 'differs', equal: 'equal',
+} as const;
+
+const asText = (values: readonly unknown[]): readonly string[] => values.map(value => JSON.stringify(value)).toSorted();
+
+const forwards = (objects: readonly ObjectDiff[]): readonly string[] => asText(objects.map(({address, hook, state, changes}) => [
+	address, hook, state, asText(changes.map(({path: at, change, before, after}) => [formatFieldPath(at), change, before, after])),
+]));
+
+const backwards = (objects: readonly ObjectDiff[]): readonly string[] => forwards(objects.map(object => ({
+	...object,
+	state: opposite[object.state],
+	changes: object.changes.map(({path: at, change, before, after, locations: places}) => ({
+		path: at, change: opposite[change], before: after, after: before, locations: places,
+	})),
+})));
+
+const recorded = readdirSync(scenarios).map(scenario => ({scenario, releases: releasesIn(scenario)})).filter(({releases}) => releases.length > 1);
+
+describe('recorded revisions', () => {
+	it('are there', () => {
+		expect(recorded.length).toBeGreaterThan(80);
+	});
+
+	it.each(recorded)('$scenario: none differs from itself, and two mirror each other', ({releases}) => {
+		for (const [index, release] of releases.entries()) {
+			expect(diff(release, release).filter(({state}) => state !== 'equal')).toEqual([]);
+			const next = releases[index + 1];
+			if (next !== undefined) {
+				expect(forwards(diff(next, release))).toEqual(backwards(diff(release, next)));
+			}
+		}
+	});
+});

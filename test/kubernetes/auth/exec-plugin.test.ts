@@ -1,0 +1,172 @@
+import {existsSync, readFileSync} from 'node:fs';
+import process from 'node:process';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
+import type {Credential} from '../../../source/kubernetes/auth/exec-credential.ts';
+import {fetchExecCredential, type PluginTerminal} from '../../../source/kubernetes/auth/exec-plugin.ts';
+import type {ExecPlugin, KubeconfigCluster} from '../../../source/kubernetes/kubeconfig/parse.ts';
+import type {Result} from '../../../source/shared/result.ts';
+import {accessTo} from '../reach.ts';
+import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
+
+const version = 'client.authentication.k8s.io/v1';
+let folder: TemporaryFolder;
+
+beforeEach(() => {
+	folder = temporaryFolder();
+});
+
+afterEach(() => {
+	folder.remove();
+});
+
+const credential = (status: unknown, more: Record<string, unknown> = {}): string => JSON.stringify({
+	apiVersion: version,
+	kind: 'ExecCredential',
+	status,
+	...more,
+});
+
+type Asking = {
+	readonly plugin: Partial<ExecPlugin>;
+	readonly cluster: Partial<KubeconfigCluster>;
+	readonly terminal: Partial<PluginTerminal>;
+	readonly signal: AbortSignal;
+};
+
+const ask = async (lines: string, {plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {}): Promise<Result<Credential>> => fetchExecCredential(accessTo('https://api.test:6443', cluster), {
+	apiVersion: version,
+	command: folder.script('plugin', lines),
+	args: [],
+	env: [],
+	installHint: null,
+	provideClusterInfo: false,
+	interactiveMode: 'IfAvailable',
+	...plugin,
+}, {environment: {PATH: process.env['PATH'], INHERITED: 'yes'}, terminal: {stdinIsTerminal: false, stderr: () => undefined, ...terminal}, signal});
+
+const failure = async (...parameters: Parameters<typeof ask>): Promise<string> => {
+	const asked = await ask(...parameters);
+	return asked.ok ? 'a credential' : `${asked.problem.code}: ${asked.problem.message}`;
+};
+
+describe('a credential plugin', () => {
+	it('gives a token with its end, or a certificate with its key', async () => {
+		expect(await ask(`echo '${credential({token: 't', expirationTimestamp: '2026-11-02T04:00:00Z'})}'`)).toEqual({ok: true, value: {token: 't', certificate: null, expires: Date.parse('2026-11-02T04:00:00Z')}});
+		expect(await ask(`echo '${credential({clientCertificateData: 'c', clientKeyData: 'k'})}'`)).toEqual({ok: true, value: {token: null, certificate: {cert: 'c', key: 'k'}, expires: null}});
+	});
+
+	it('gets its arguments, its variables over ours, and what the protocol promises; no input', async () => {
+		const seen = `${folder.path}/seen`;
+		await ask(`{ echo "$@"; echo "$INHERITED $OWN"; echo "$KUBERNETES_EXEC_INFO"; cat; } > '${seen}'\necho '${credential({token: 't'})}'`, {
+			plugin: {args: ['get-token', 'two words'], env: [{name: 'OWN', value: 'mine'}, {name: 'INHERITED', value: 'over'}]},
+		});
+		expect(readFileSync(seen, 'utf8').split('\n')).toEqual([
+			'get-token two words',
+			'over mine',
+			`{"kind":"ExecCredential","apiVersion":"${version}","spec":{"interactive":false}}`,
+			'',
+		]);
+	});
+
+	it('gets the cluster when it asks for it, with the authority of a file inside', async () => {
+		const seen = `${folder.path}/seen`;
+		await ask(`printf %s "$KUBERNETES_EXEC_INFO" > '${seen}'`, {
+			plugin: {provideClusterInfo: true},
+			cluster: {
+				caFile: folder.write('ca.crt', 'CA'),
+				tlsServerName: 'name.test',
+				proxyUrl: 'https://proxy.test',
+				disableCompression: true,
+				execConfig: {audience: 'x'},
+			},
+		});
+		expect(JSON.parse(readFileSync(seen, 'utf8'))).toEqual({
+			kind: 'ExecCredential',
+			apiVersion: version,
+			spec: {
+				interactive: false,
+				cluster: {
+					server: 'https://api.test:6443',
+					'tls-server-name': 'name.test',
+					'certificate-authority-data': 'Q0E=',
+					'proxy-url': 'https://proxy.test',
+					'disable-compression': true,
+					config: {audience: 'x'},
+				},
+			},
+		});
+	});
+
+	it.each([
+		['nothing', 'true', 'it printed nothing'],
+		['malformed output', 'echo {hello', 'its output is neither JSON nor YAML'],
+		['plain text', 'echo hello', 'what it printed is no ExecCredential'],
+		['another kind', 'echo \'{"kind": "Secret"}\'', 'what it printed is no ExecCredential'],
+		['another version', `echo '${credential({token: 't'}, {apiVersion: 'client.authentication.k8s.io/v1beta1'})}'`, `it answered in client.authentication.k8s.io/v1beta1, and the kubeconfig asks for ${version}`],
+		['no status', `echo '${credential(null)}'`, 'it printed neither a token nor a certificate'],
+		['a certificate alone', `echo '${credential({clientCertificateData: 'c'})}'`, 'it printed a certificate or a key, not both'],
+	])('that prints %s gives no credential', async (_name, lines, reason) => {
+		expect(await failure(lines)).toBe(`unauthorized: The credential plugin ${folder.path}/plugin gave no credential: ${reason}.`);
+	});
+
+	it('that fails is quoted in full', async () => {
+		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`);
+		expect(await failure('kill -9 $$')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (ended by SIGKILL).`);
+	});
+
+	it('that is not installed is named, with the kubeconfig\'s own advice', async () => {
+		expect(await ask('', {plugin: {command: 'no-such-plugin', installHint: 'Install it from the portal.'}})).toMatchObject({
+			ok: false,
+			problem: {code: 'kubeconfig-invalid', message: 'The credential plugin no-such-plugin of the kubeconfig cannot be started: it does not exist.', hint: 'Install it from the portal.'},
+		});
+	});
+
+	it('may print YAML', async () => {
+		expect(await ask(`echo 'kind: ExecCredential\napiVersion: ${version}\nstatus:\n  token: t\n  expirationTimestamp: 2099-01-01T00:00:00Z'`)).toMatchObject({value: {token: 't', expires: Date.parse('2099-01-01')}});
+	});
+
+	it('shows a device code while it waits for the login', async () => {
+		const lines = `echo ABCD >&2; until [ -s '${folder.path}/code' ]; do sleep 0.05; done; echo '${credential({token: 't'})}'`;
+		expect(await ask(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({value: {token: 't'}});
+		expect(readFileSync(`${folder.path}/code`, 'utf8')).toBe('ABCD\n');
+	});
+
+	it('may leave a background child that keeps its output open', async () => {
+		expect(await ask(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`)).toMatchObject({value: {token: 't'}});
+	});
+
+	it.each([['Never', false], ['IfAvailable', true], ['Always', true], [null, true]])('with interactiveMode %s in a terminal gets interactive=%s', async (interactiveMode, interactive) => {
+		expect(await failure('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {plugin: {interactiveMode}, terminal: {stdinIsTerminal: true}})).toContain(`"interactive":${interactive}`);
+	});
+
+	it('is terminated when the login is cancelled', async () => {
+		const stopped = `${folder.path}/stopped`;
+		const stop = new AbortController();
+		const lines = `trap "touch '${stopped}'; exit" TERM; echo waiting >&2; while :; do sleep 0.05; done`;
+		expect(await failure(lines, {signal: stop.signal, terminal: {stderr: stop.abort.bind(stop)}})).toContain('interrupted: ');
+		await expect.poll(() => existsSync(stopped), {timeout: 5000}).toBe(true);
+	});
+
+	it('that writes without an end is stopped', async () => {
+		expect(await failure('yes')).toContain('printed more than 4 MiB');
+	});
+
+	it('is stopped when the person gives up', async () => {
+		const stop = new AbortController();
+		const asking = failure('sleep 30', {signal: stop.signal});
+		stop.abort();
+		expect(await asking).toContain('interrupted: ');
+	});
+
+	it.each([
+		['without a command', {command: null}, 'has no command'],
+		['of a version that kubectl no longer takes', {apiVersion: 'client.authentication.k8s.io/v1alpha1'}, 'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl does not take either'],
+		['without a version', {apiVersion: null}, 'is configured with no apiVersion'],
+		['that insists on a terminal', {interactiveMode: 'Always'}, 'needs a terminal'],
+		['with an unknown interactiveMode', {interactiveMode: 'Sometimes'}, 'invalid interactiveMode'],
+	])('%s is a problem of the kubeconfig', async (_name, plugin, reason) => {
+		const message = await failure('', {plugin});
+		expect(message).toMatch(/^kubeconfig-invalid: /v);
+		expect(message).toContain(reason);
+	});
+});

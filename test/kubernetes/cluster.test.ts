@@ -1,0 +1,397 @@
+import {describe, expect, it} from 'vitest';
+import type {LogQuery, PermissionQuery} from '../../source/kubernetes/types.ts';
+import {failure, json} from '../support/contracts/api-replies.ts';
+import {answerToReview, everything, type Reviews, type Rule} from '../support/contracts/api-reviews.ts';
+import type {ApiReply, ApiRequest} from '../support/contracts/api-types.ts';
+import {serving} from './serve.ts';
+
+const never = new AbortController().signal;
+const serve = serving({});
+
+const question = (verb: string, resource: string, group = '', namespace: string | null = 'shop'): PermissionQuery => ({
+	verb, group, resource, namespace,
+});
+
+const rule = (verbs: readonly string[], resources: readonly string[], more: Partial<Rule> = {}): Rule => ({
+	verbs, resources, apiGroups: [''], ...more,
+});
+
+/** The answers, and what was asked of the server. */
+const asked = async (questions: readonly PermissionQuery[], {rules = [], incomplete = false, allowed = () => false}: {readonly rules?: readonly Rule[]; readonly incomplete?: boolean; readonly allowed?: Reviews['allowed']}) => {
+	const {server, cluster} = await serve({before: request => answerToReview(request, {rules: namespace => ({resourceRules: namespace === 'shop' ? rules : everything, incomplete}), allowed})});
+	const answer = await cluster.checkAccess(questions, never);
+	return {
+		answers: answer.ok ? answer.value : answer.problem.code,
+		paths: server.requests.map(({path}) => path.split('/').at(-1)),
+		bodies: server.requests.map(({body}) => JSON.parse(body) as {readonly kind: string; readonly spec: unknown}),
+	};
+};
+
+describe('rights', () => {
+	it('come from the rules of the namespace, in one request for all questions about it', async () => {
+		const {answers, paths, bodies} = await asked([question('list', 'secrets'), question('get', 'pods/log'), question('patch', 'deployments', 'apps'), question('get', 'secrets')], {
+			rules: [rule(['list', 'watch'], ['secrets']), rule(['get'], ['pods/log']), rule(['*'], ['deployments'], {apiGroups: ['apps']})],
+		});
+		expect(answers).toEqual([true, true, true, false]);
+		expect(paths).toEqual(['selfsubjectrulesreviews']);
+		expect(bodies[0]).toEqual({apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectRulesReview', spec: {namespace: 'shop'}});
+	});
+
+	it.each<readonly [string, Rule, boolean]>([
+		['all of everything', rule(['*'], ['*'], {apiGroups: ['*']}), true],
+		['logs of all kinds', rule(['get'], ['*/log']), true],
+		['pods, which are not their logs', rule(['get'], ['pods']), false],
+		['another group', rule(['get'], ['pods/log'], {apiGroups: ['apps']}), false],
+		['one pod by its name alone', rule(['get'], ['pods/log'], {resourceNames: ['api-1']}), false],
+	])('by a rule for %s', async (_, given, expected) => {
+		const {answers} = await asked([question('get', 'pods/log')], {rules: [given]});
+		expect(answers).toEqual([expected]);
+	});
+
+	it('are asked one by one where the rules are not complete, for what these do not grant', async () => {
+		const {answers, paths, bodies} = await asked([question('list', 'secrets'), question('get', 'pods/log'), question('list', 'events')], {rules: [rule(['list'], ['secrets'])], incomplete: true, allowed: ({subresource}) => subresource === 'log'});
+		expect(answers).toEqual([true, true, false]);
+		expect(paths).toEqual(['selfsubjectrulesreviews', 'selfsubjectaccessreviews', 'selfsubjectaccessreviews']);
+		expect(bodies.map(({spec}) => spec)).toContainEqual({resourceAttributes: {
+			verb: 'get', group: '', resource: 'pods', subresource: 'log', namespace: 'shop',
+		}});
+	});
+
+	it('on what is cluster-scoped are asked by themselves: rules of a namespace do not grant them', async () => {
+		const {answers, bodies} = await asked([question('get', 'clusterroles', 'rbac.authorization.k8s.io', null)], {rules: everything, allowed: () => true});
+		expect(answers).toEqual([true]);
+		expect(bodies.map(({spec}) => spec)).toEqual([{resourceAttributes: {verb: 'get', group: 'rbac.authorization.k8s.io', resource: 'clusterroles'}}]);
+	});
+
+	it('beyond forty single questions are not known', async () => {
+		const {answers, paths} = await asked(Array.from({length: 50}, (_, index) => question('get', `things${index}`)), {incomplete: true, allowed: () => true});
+		expect(Array.isArray(answers) ? answers.filter(answer => answer === true).length : answers).toBe(40);
+		expect(Array.isArray(answers) ? answers.filter(answer => answer === null).length : answers).toBe(10);
+		expect(paths).toHaveLength(41);
+	});
+
+	it('that nobody answers for are a problem', async () => {
+		const {cluster} = await serve({before: ({method}) => method === 'POST' ? failure(403, 'Forbidden', 'selfsubjectrulesreviews.authorization.k8s.io is forbidden: User "nobody" cannot create resource') : null});
+		expect(await cluster.checkAccess([question('list', 'secrets')], never)).toMatchObject({ok: false, problem: {code: 'forbidden'}});
+		expect(await cluster.checkAccess([], never)).toEqual({ok: true, value: []});
+	});
+});
+
+const clusterNever = new AbortController().signal;
+
+const clusterServe = serving({
+	'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}],
+	'rbac.authorization.k8s.io/v1': [{kind: 'ClusterRole', plural: 'clusterroles', namespaced: false}],
+	'metrics.k8s.io/v1beta1': null,
+});
+
+describe('which cluster it is', () => {
+	it('is told by context, address and the uid of kube-system', async () => {
+		const {server, cluster} = await clusterServe();
+		const system = server.put({kind: 'Namespace', metadata: {name: 'kube-system'}});
+		expect(await cluster.identity(clusterNever)).toEqual({
+			ok: true,
+			value: {
+				context: 'bench',
+				server: server.url,
+				namespace: 'payments',
+				uid: system.metadata.uid,
+			},
+		});
+	});
+
+	it('has no uid where that may not be read', async () => {
+		const {cluster} = await clusterServe({checkAccess: () => false});
+		expect(await cluster.identity(clusterNever)).toMatchObject({ok: true, value: {uid: null}});
+	});
+
+	it('is not told when the server does not answer us', async () => {
+		const {cluster} = await clusterServe({tokens: {}});
+		expect(await cluster.identity(clusterNever)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+	});
+});
+
+describe('what it serves', () => {
+	const served = {
+		ok: true,
+		value: {
+			kinds: [
+				{
+					apiVersion: 'v1',
+					kind: 'Secret',
+					plural: 'secrets',
+					namespaced: true,
+				},
+				{
+					apiVersion: 'v1',
+					kind: 'ConfigMap',
+					plural: 'configmaps',
+					namespaced: true,
+				},
+				{
+					apiVersion: 'v1',
+					kind: 'Event',
+					plural: 'events',
+					namespaced: true,
+				},
+				{
+					apiVersion: 'v1',
+					kind: 'Pod',
+					plural: 'pods',
+					namespaced: true,
+				},
+				{
+					apiVersion: 'v1',
+					kind: 'Namespace',
+					plural: 'namespaces',
+					namespaced: false,
+				},
+				{
+					apiVersion: 'apps/v1',
+					kind: 'Deployment',
+					plural: 'deployments',
+					namespaced: true,
+				},
+				{
+					apiVersion: 'rbac.authorization.k8s.io/v1',
+					kind: 'ClusterRole',
+					plural: 'clusterroles',
+					namespaced: false,
+				},
+			],
+			unavailableGroups: ['metrics.k8s.io/v1beta1'],
+		},
+	};
+
+	it('is asked in two requests, and what did not answer is named', async () => {
+		const {server, cluster} = await clusterServe();
+		expect(await cluster.discover(clusterNever)).toEqual(served);
+		expect(server.requests.map(({path}) => path).toSorted()).toEqual(['/api', '/apis']);
+	});
+
+	it('is asked group by group of an older server, with the same outcome', async () => {
+		const {server, cluster} = await clusterServe({aggregated: false});
+		expect(await cluster.discover(clusterNever)).toEqual(served);
+		expect(new Set(server.requests.map(({path}) => path))).toEqual(new Set(['/api', '/apis', '/api/v1', '/apis/apps/v1', '/apis/rbac.authorization.k8s.io/v1', '/apis/metrics.k8s.io/v1beta1']));
+	});
+
+	it('is asked every time', async () => {
+		const {server, cluster} = await clusterServe();
+		await cluster.discover(clusterNever);
+		await cluster.discover(clusterNever);
+		expect(server.requests).toHaveLength(4);
+	});
+
+	it('is a problem where it may not be asked', async () => {
+		const {cluster} = await clusterServe({tokens: {}});
+		expect(await cluster.discover(clusterNever)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+	});
+});
+
+describe('looking at an object', () => {
+	it('gives its metadata and never asks for its content', async () => {
+		const {server, cluster} = await clusterServe();
+		const stored = server.put({
+			kind: 'ConfigMap',
+			metadata: {
+				namespace: 'shop',
+				name: 'settings',
+				labels: {a: 'b'},
+				managedFields: [{manager: 'kubectl', operation: 'Update', time: '2026-11-02T04:00:00Z'}],
+			},
+			data: {secret: 'x'},
+		});
+		expect(await cluster.getMetadata({
+			apiVersion: 'v1',
+			kind: 'ConfigMap',
+			namespace: 'shop',
+			name: 'settings',
+		}, clusterNever)).toEqual({
+			ok: true,
+			value: {
+				uid: stored.metadata.uid,
+				resourceVersion: stored.metadata.resourceVersion,
+				labels: {a: 'b'},
+				annotations: {},
+				writers: [{
+					manager: 'kubectl',
+					operation: 'Update',
+					subresource: null,
+					time: '2026-11-02T04:00:00Z',
+				}],
+			},
+		});
+		expect(server.requests.at(-1)!.headers.accept).toBe('application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json');
+	});
+
+	it('finds nothing for a missing object, an unknown kind or a name that none can have', async () => {
+		const {server, cluster} = await clusterServe();
+		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> => cluster.getMetadata({
+			apiVersion,
+			kind,
+			namespace: 'shop',
+			name,
+		}, clusterNever);
+		expect(await look('v1', 'ConfigMap', 'none')).toEqual({ok: true, value: null});
+		expect(await look('batch/v1beta1', 'CronJob', 'none')).toEqual({ok: true, value: null});
+		const asked = server.requests.length;
+		expect(await look('v1', 'ConfigMap', '..')).toEqual({ok: true, value: null});
+		expect(await look('v1', 'ConfigMap', 'a/b')).toEqual({ok: true, value: null});
+		expect(server.requests).toHaveLength(asked);
+	});
+
+	it('cannot tell about a kind whose group does not answer', async () => {
+		const {cluster} = await clusterServe();
+		expect(await cluster.getMetadata({
+			apiVersion: 'metrics.k8s.io/v1beta1',
+			kind: 'PodMetrics',
+			namespace: 'shop',
+			name: 'x',
+		}, clusterNever)).toMatchObject({ok: false, problem: {code: 'server-error', message: 'The API metrics.k8s.io/v1beta1 does not answer, so nothing of kind PodMetrics can be looked at.'}});
+	});
+
+	it('names the right that is missing', async () => {
+		const {cluster} = await clusterServe({checkAccess: ({resource}) => resource !== 'configmaps'});
+		expect(await cluster.getMetadata({
+			apiVersion: 'v1',
+			kind: 'ConfigMap',
+			namespace: null,
+			name: 'x',
+		}, clusterNever)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot get ConfigMap x in namespace payments: user "admin" may not get configmaps there.'}});
+	});
+
+	it('asks once what is served, and again for a kind that is new', async () => {
+		const {server, cluster} = await clusterServe();
+		const target = {
+			apiVersion: 'v1',
+			kind: 'Namespace',
+			namespace: null,
+			name: 'kube-system',
+		};
+		await cluster.getMetadata(target, clusterNever);
+		await cluster.getMetadata(target, clusterNever);
+		expect(server.requests.map(({path}) => path)).toEqual(['/api', '/apis', '/api/v1/namespaces/kube-system', '/api/v1/namespaces/kube-system']);
+		await cluster.getMetadata({...target, kind: 'New'}, clusterNever);
+		expect(server.requests).toHaveLength(6);
+	});
+});
+
+const podLogNever = new AbortController().signal;
+const podLogServe = serving({});
+
+const query: LogQuery = {
+	namespace: 'shop',
+	pod: 'api-1',
+	container: 'api',
+	previous: false,
+	lines: 50,
+	bytes: 10_000,
+};
+
+const text = (body: string): ApiReply => ({status: 200, body, headers: {'content-type': 'text/plain'}});
+
+/** What is read where the server's log answers like this. */
+const logOf = async (reply: ApiReply | ((request: ApiRequest) => ApiReply), asked: Partial<LogQuery> = {}): Promise<unknown> => {
+	const {cluster} = await podLogServe({before: request => request.path.endsWith('/log') ? (typeof reply === 'function' ? reply(request) : reply) : null});
+	const read = await cluster.log({...query, ...asked}, podLogNever);
+	return read.ok ? read.value : read.problem;
+};
+
+describe('the end of a container\'s log', () => {
+	it('comes oldest line first', async () => {
+		expect(await logOf(text('starting\r\nconnecting\n\nfatal: no database\n'))).toEqual(['starting', 'connecting', '', 'fatal: no database']);
+		expect(await logOf(text('no line end'))).toEqual(['no line end']);
+		expect(await logOf(text(''))).toEqual([]);
+	});
+
+	it('is asked for by container, run and lines', async () => {
+		const {server, cluster} = await podLogServe({before: ({path}) => path.endsWith('/log') ? text('x') : null});
+		await cluster.log({...query, previous: true}, podLogNever);
+		const {path, query: asked} = server.requests.at(-1)!;
+		expect(path).toBe('/api/v1/namespaces/shop/pods/api-1/log');
+		expect(Object.fromEntries(asked)).toMatchObject({container: 'api', previous: 'true', tailLines: '50'});
+	});
+
+	it('keeps the newest lines within its bytes, and the end of one that is too long', async () => {
+		const lines = Array.from({length: 40}, (_, index) => `line ${index} ${'x'.repeat(20)}`);
+		expect(await logOf(text(`${lines.join('\n')}\n`), {bytes: 60})).toEqual(lines.slice(-2));
+		expect(await logOf(text('a\nthe last line\n'), {bytes: 4})).toEqual(['line']);
+		expect(await logOf(text('\u{E9}\u{E9}\u{E9}'), {bytes: 2})).toEqual(['\u{E9}']);
+	});
+
+	it('asks for fewer lines where the server would cut off the newest', async () => {
+		const long = 'y'.repeat(1024 * 1024);
+		const all = [...Array.from({length: 49}, (_, index) => `${index} ${long}`), 'the last words'];
+		const tails: number[] = [];
+		const read = await logOf(({query: asked}) => {
+			const tail = Number(asked.get('tailLines'));
+			tails.push(tail);
+			return text(`${all.slice(-tail).join('\n')}\n`.slice(0, Number(asked.get('limitBytes'))));
+		});
+		expect((read as readonly string[]).at(-1)).toBe('the last words');
+		expect(tails).toEqual([50, 7, 1]);
+	});
+});
+
+describe('no log', () => {
+	it.each([
+		[400, 'BadRequest', 'previous terminated container "api" in pod "api-1" not found'],
+		[400, 'BadRequest', 'container "api" in pod "api-1" is waiting to start: trying and failing to pull image'],
+		[400, 'BadRequest', 'container zz is not valid for pod api-1'],
+		[404, 'NotFound', 'pods "api-1" not found'],
+	])('is none: %i %s, %s', async (status, reason, message) => {
+		expect(await logOf(failure(status, reason, message))).toBeNull();
+	});
+
+	it('is none for a name that no pod can have', async () => {
+		const {server, cluster} = await podLogServe();
+		expect(await cluster.log({...query, pod: '../secrets'}, podLogNever)).toEqual({ok: true, value: null});
+		expect(server.requests).toEqual([]);
+	});
+});
+
+describe('a log that may not or cannot be read', () => {
+	it('names the right that is missing', async () => {
+		const {cluster} = await podLogServe({checkAccess: ({resource}) => resource !== 'pods/log'});
+		expect(await cluster.log(query, podLogNever)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot get the log of pod api-1, container api in namespace shop: user "admin" may not get pods/log there.'}});
+	});
+
+	it('says so where the node does not answer', async () => {
+		expect(await logOf(failure(500, 'InternalError', 'Get "https://10.0.0.1:10250/containerLogs/shop/api-1/api": dial tcp 10.0.0.1:10250: i/o timeout'))).toMatchObject({code: 'server-error'});
+	});
+});
+
+const whoAmINever = new AbortController().signal;
+const whoAmIServe = serving({});
+
+const told = async (before: (request: ApiRequest) => ApiReply | null) => {
+	const {server, cluster} = await whoAmIServe({before});
+	return {answer: await cluster.whoAmI(whoAmINever), requests: server.requests};
+};
+
+describe('who the person is', () => {
+	it('is the user name of a review, which is asked for once and holds nothing of ours', async () => {
+		const {answer, requests} = await told(request => answerToReview(request, {rules: () => ({resourceRules: [], incomplete: false}), allowed: () => true, person: 'oidc:jo@example.test'}));
+		expect(answer).toEqual({ok: true, value: 'oidc:jo@example.test'});
+		expect(requests.map(({method, path, body}) => ({method, path, body: JSON.parse(body) as unknown}))).toEqual([
+			{method: 'POST', path: '/apis/authentication.k8s.io/v1/selfsubjectreviews', body: {apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'}},
+		]);
+	});
+
+	it.each([
+		['a server that knows no such review', () => failure(404, 'NotFound', 'the server could not find the requested resource')],
+		['a review that is refused', () => failure(403, 'Forbidden', 'selfsubjectreviews is forbidden')],
+		['an answer without a user', () => json({kind: 'SelfSubjectReview', status: {}})],
+		['a user without a name', () => json({kind: 'SelfSubjectReview', status: {userInfo: {username: ''}}})],
+		['a user that is no object', () => json({kind: 'SelfSubjectReview', status: {userInfo: ['jo']}})],
+		['a status that is no object', () => json({kind: 'SelfSubjectReview', status: 'jo'})],
+	])('is not known by %s', async (_, before) => {
+		const {answer} = await told(before);
+		expect(answer).toEqual({ok: true, value: null});
+	});
+
+	it('is not known where the server answers with something else than JSON', async () => {
+		const {answer} = await told(() => ({status: 200, body: '<html>', headers: {}}));
+		expect(answer).toEqual({ok: true, value: null});
+	});
+});

@@ -1,0 +1,37 @@
+import process from 'node:process';
+import {connect, type Connection} from '../../source/kubernetes/http/connection.ts';
+import type {ConnectOptions} from '../../source/kubernetes/http/options.ts';
+import type {ClusterAccess} from '../../source/kubernetes/kubeconfig/access.ts';
+import {emptyKubeconfigCluster, emptyKubeconfigUser, type KubeconfigCluster, type KubeconfigUser} from '../../source/kubernetes/kubeconfig/parse.ts';
+
+type Reach = {
+	readonly server: string;
+	readonly cluster: Partial<KubeconfigCluster>;
+	readonly user: Partial<KubeconfigUser>;
+	readonly options: Partial<ConnectOptions>;
+};
+
+/** The way to a server, with the given parts of a kubeconfig. */
+export const accessTo = (server: string, cluster: Partial<KubeconfigCluster> = {}, user: Partial<KubeconfigUser> = {}): ClusterAccess => ({
+	server,
+	cluster: {...emptyKubeconfigCluster, server, ...cluster},
+	user: {...emptyKubeconfigUser, ...user},
+	username: 'tester',
+});
+
+/** A connection to a server of a test, that waits for nothing; it throws where none can be made. */
+export const reach = (server: string, {cluster, user, options}: Partial<Omit<Reach, 'server'>> = {}): Connection => {
+	const connection = connect({
+		access: accessTo(server, cluster, user),
+		requestTimeout: 10_000,
+		environment: {PATH: process.env['PATH']},
+		onExchange: null,
+		sleep: async () => undefined,
+		...options,
+	});
+	if (!connection.ok) {
+		throw new Error(connection.problem.message);
+	}
+
+	return connection.value;
+};

@@ -1,0 +1,183 @@
+/** What was recorded of the real Helm and API server, against the apply in memory. */
+import {existsSync, readdirSync, readFileSync} from 'node:fs';
+import path from 'node:path';
+import {describe, expect, it} from 'vitest';
+import {compareObjects} from '../../../source/drift/compare.ts';
+import {buildDesiredObject} from '../../../source/drift/desired.ts';
+import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
+import {builtInNormalizers} from '../../../source/drift/normalize/registry.ts';
+import {emptyDriftClusterContext} from '../../../source/drift/normalize/types.ts';
+import {isInHelmScheme} from '../../../source/drift/predict/apply-method.ts';
+import {createApplyPredictor} from '../../../source/drift/predict/next-operation.ts';
+import type {Release} from '../../../source/helm/types.ts';
+import {formatResourceAddress} from '../../../source/manifest/address.ts';
+import {resolveManifestObjects} from '../../../source/manifest/objects.ts';
+import {splitManifest} from '../../../source/manifest/split.ts';
+import {applyServerSideInMemory, patchClientSideInMemory, validateSimulatedUpdate} from '../../../source/offline/memory/apply.ts';
+import {parseObjectDump} from '../../../source/release/input/read-objects.ts';
+import {decodeRecord} from '../../../source/release/record/decode-record.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
+import {isJsonEqual, type JsonValue} from '../../../source/shared/json.ts';
+import {eachKind, healthyReleases} from '../../drift/recorded.ts';
+
+const time = '2026-11-30T00:00:00Z';
+
+/** Odd writings that the tables do not follow into every corner: a list of ports by an empty protocol, an emptied list with a default, data of any form. */
+const beyond = / (?:ControllerRevision|NetworkPolicy odd|Service odd\d-ip|Deployment odd\d-web)/v;
+
+/** What somebody else rightly holds with another value. */
+const conflicting = / (?:ClusterRole least\d-agg|Deployment least\d-scaled)$/v;
+
+const written = [...healthyReleases, ...eachKind].filter(({live, name}) => live !== null && !beyond.test(name));
+const appliedBy = (operation: string) => written.filter(({live}) => readManagedFields(live).some(entry => entry.manager === 'helm' && entry.subresource === null && entry.operation === operation));
+
+describe('applying what was applied last', () => {
+	it.each(appliedBy('Apply').filter(({name}) => !conflicting.test(name)))('changes nothing, times included: $name', ({desired, live}) => {
+		const answer = applyServerSideInMemory({
+			live,
+			previous: desired,
+			desired,
+			force: false,
+			migrates: false,
+			time,
+		});
+		expect(answer.ok && answer.value).toBe(live);
+	});
+
+	it.each(appliedBy('Apply').filter(({name}) => conflicting.test(name)))('conflicts with whoever took a field since: $name', ({desired, live}) => {
+		expect(applyServerSideInMemory({
+			live,
+			previous: desired,
+			desired,
+			force: false,
+			migrates: false,
+			time,
+		})).toMatchObject({ok: false});
+	});
+
+	it.each(appliedBy('Update').filter(({name}) => !conflicting.test(name)))('changes nothing by a client-side patch: $name', ({desired, live}) => {
+		expect(patchClientSideInMemory({
+			live,
+			previous: desired,
+			desired,
+			time,
+		})).toBe(live);
+	});
+});
+
+const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
+
+type Case = {readonly name: string; readonly live: JsonValue; readonly desired: JsonValue; readonly previous: JsonValue; readonly revision: number; readonly apiVersion: string; readonly kind: string};
+
+const releasesIn = (scenario: string): readonly Release[] => parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml').records
+	.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
+	.filter(release => release !== null)
+	.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0));
+
+/** Each object of each revision of a recorded release, beside what is live. */
+const casesIn = (scenario: string): readonly Case[] => {
+	if (!['records.yaml', 'objects.yaml'].every(file => existsSync(path.join(scenarios, scenario, file)))) {
+		return [];
+	}
+
+	const releases = releasesIn(scenario);
+	const live = new Map(parseObjectDump(readFileSync(path.join(scenarios, scenario, 'objects.yaml'), 'utf8'), 'objects.yaml').others.map(({apiVersion, kind, namespace, name, value}) => [
+		formatResourceAddress({
+			apiVersion: apiVersion!,
+			kind: kind!,
+			namespace,
+			name: name!,
+		}),
+		value as JsonValue,
+	]));
+	const objectsOf = ({manifest, name, namespace}: Release) => resolveManifestObjects(splitManifest(manifest), namespace!, null).map(object => ({
+		...object,
+		desired: buildDesiredObject(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
+	}));
+	const previous = new Map(releases[0] === undefined ? [] : objectsOf(releases[0]).map(({address, desired}) => [address, desired]));
+	return releases.flatMap(release => objectsOf(release).filter(({address}) => live.has(address)).map(({address, apiVersion, kind, desired}) => ({
+		name: `${scenario} ${address} to ${release.version}`,
+		live: live.get(address)!,
+		desired,
+		previous: previous.get(address) ?? null,
+		revision: release.version!,
+		apiVersion,
+		kind,
+	})));
+};
+
+const cases = readdirSync(scenarios).flatMap(scenario => casesIn(scenario));
+
+const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof compareObjects> => compareObjects({
+	desired,
+	live,
+	managers: readManagedFields(live),
+	normalizers: builtInNormalizers,
+	clusterContext: emptyDriftClusterContext,
+});
+
+/** What a write in memory leaves; null where it is refused. */
+const outcomeOf = ({live, desired, previous, apiVersion, kind}: Case, method: 'ssa' | 'csa', force: boolean): JsonValue => {
+	const sides = {
+		live,
+		previous,
+		desired,
+		time,
+	};
+	const answer = method === 'csa' ? {ok: true as const, value: patchClientSideInMemory(sides)} : applyServerSideInMemory({...sides, force, migrates: true});
+	const target = {
+		apiVersion,
+		kind,
+		namespace: null,
+		name: 'it',
+	};
+	return answer.ok && validateSimulatedUpdate(target, live, desired, answer.value) === null ? answer.value : null;
+};
+
+const isSameAt = (before: JsonValue, after: JsonValue, at: FieldPath): boolean => {
+	const [one, other] = [lookupField(before, at), lookupField(after, at)];
+	return one === null || other === null ? one === other : isJsonEqual(one.value, other.value);
+};
+
+describe('a rollback of every recorded release to every revision', () => {
+	it.each([['ssa', false], ['ssa', true], ['csa', false]] as const)('does in memory what the verdicts say of it: %s, forced: %s', (method, forced) => {
+		const told = new Map<string, number>();
+		const disagreements = cases.flatMap(one => {
+			const {live, desired, previous, revision, apiVersion, kind, name} = one;
+			const {changes, releaseManager: ours} = comparisonOf(desired, live);
+			const write = {
+				method,
+				forced,
+				migrates: true,
+				previous,
+				desired,
+			};
+			const judge = createApplyPredictor({
+				typed: isInHelmScheme(apiVersion, kind),
+				entries: readManagedFields(live),
+				releaseManager: ours,
+				live,
+				upgrade: write,
+				rollback: {...write, revision},
+			});
+			const after = outcomeOf(one, method, forced);
+			return changes.flatMap(change => {
+				const {outcome} = judge(change).rollback;
+				const did = after === null ? 'fails' : (isSameAt(live, after, change.path) ? 'survives' : 'restored');
+				told.set(outcome, (told.get(outcome) ?? 0) + 1);
+				return outcome === did ? [] : [`${name} ${formatFieldPath(change.path)}: said ${outcome}, did ${did}`];
+			});
+		});
+		expect(disagreements).toEqual([]);
+		expect(told.get('restored')).toBeGreaterThan(50);
+		expect(told.get('fails')).toBeGreaterThan(10);
+	});
+
+	it('leaves no drift behind where it is not refused', () => {
+		const left = cases.flatMap(one => {
+			const after = outcomeOf(one, 'ssa', true);
+			return after === null ? [] : comparisonOf(one.desired, after).changes.map(change => `${one.name} ${formatFieldPath(change.path)}`);
+		});
+		expect(left).toEqual([]);
+	});
+});

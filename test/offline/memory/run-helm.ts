@@ -1,0 +1,34 @@
+/** Runs the Helm of a cluster in memory, and tells what is in its ledger. */
+import type {HelmExit} from '../../../source/helm/types.ts';
+import type {MemoryBackend} from '../../../source/offline/memory/backend.ts';
+import {decodeRecord} from '../../../source/release/record/decode-record.ts';
+
+/** How a run ended, and what it said. */
+export type Ran = HelmExit & {readonly lines: readonly string[]};
+
+const {signal: never} = new AbortController();
+
+/** Runs Helm to its end. Throws where it cannot be run. */
+export const run = async (world: MemoryBackend, arguments_: readonly string[], signal: AbortSignal = never): Promise<Ran> => {
+	const steps = world.helm!.run(arguments_, signal);
+	const lines: string[] = [];
+	for (;;) {
+		const step = await steps.next();
+		if (step.done !== true) {
+			lines.push(step.value);
+			continue;
+		}
+
+		if (!step.value.ok) {
+			throw new Error(step.value.problem.message);
+		}
+
+		return {...step.value.value, lines};
+	}
+};
+
+/** Each record as `revision label body description`. */
+export const ledgerOf = ({records}: MemoryBackend): readonly string[] => records.all().map(record => {
+	const {release} = decodeRecord(record, {maxBytes: 1_000_000});
+	return `${record.object.labels['version']} ${record.object.labels['status']} ${release?.status ?? 'unreadable'} ${release?.description ?? ''}`.trim();
+});

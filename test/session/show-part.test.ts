@@ -1,0 +1,146 @@
+import {describe, expect, it} from 'vitest';
+import {parse} from 'yaml';
+import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
+import type {Cluster} from '../../source/kubernetes/types.ts';
+import {readReleasePart, recoverValues, type RecoverValuesInput, type ShowInput} from '../../source/session/show-part.ts';
+import {fail, ok} from '../../source/shared/result.ts';
+import {buildStored} from '../support/builders/record.ts';
+import {recordsOf} from '../support/builders/recording.ts';
+import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
+
+const never = new AbortController().signal;
+const input: RecoverValuesInput = {
+	namespace: 'payments', name: 'api', revision: 1, file: 'values-1.yaml', overwrite: false, person: 'ada',
+};
+
+const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'values-lost-helm4') => {
+	const demo = await demoSession({}, undefined, scenario);
+	const {result} = await drain(recoverValues(demo.session, {...input, ...changes}, never));
+	return {...demo, result};
+};
+
+describe('recovering the values of a revision', () => {
+	it('writes what the user had given, in the clear, as YAML that reads back', async () => {
+		const {result, memory} = await recover();
+		expect(result).toMatchObject({ok: true, value: {release: {namespace: 'payments', name: 'api', revision: 1}, file: 'memory of this demo, values-1.yaml', keys: 3, fault: null}});
+		expect(parse(memory.files.saved.get('values-1.yaml')!)).toEqual({mode: 'green', password: 'not-a-real-password-2', replicas: 4});
+	});
+
+	it('is journalled before and after, without a value', async () => {
+		const {memory} = await recover();
+		expect(memory.files.journalled).toMatchObject([
+			{person: 'ada', release: 'payments/api', action: 'recover', step: 'values of revision 1', result: 'started', reason: 'to values-1.yaml'},
+			{person: 'ada', release: 'payments/api', action: 'recover', step: 'values of revision 1', result: 'written', reason: 'to memory of this demo, values-1.yaml'},
+		]);
+		expect(JSON.stringify(memory.files.journalled)).not.toMatch(/green|not-a-real/v);
+	});
+
+	it('never overwrites unasked, and says in the journal that nothing was written', async () => {
+		const {session, memory} = await recover();
+		const again = async (overwrite: boolean) => {
+			const {result} = await drain(recoverValues(session, {...input, revision: 2, overwrite}, never));
+			return result;
+		};
+
+		expect(await again(false)).toMatchObject({ok: false, problem: {code: 'usage'}});
+		expect(memory.files.journalled.at(-1)).toMatchObject({step: 'values of revision 2', result: 'not written'});
+		expect(memory.files.saved.get('values-1.yaml')).toContain('green');
+		expect(await again(true)).toMatchObject({ok: true});
+		expect(memory.files.saved.get('values-1.yaml')).not.toContain('green');
+	});
+
+	it('writes nothing where the journal cannot be written', async () => {
+		const {session, memory} = await demoSession({}, undefined, 'values-lost-helm3');
+		const files = {...session.files, journal: async () => fail('state-unwritable', 'The disk is full.')};
+		const {result} = await drain(recoverValues({...session, files}, input, never));
+		expect(result).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
+		expect(memory.files.saved.size).toBe(0);
+	});
+
+	it('says what is not there', async () => {
+		const {result, memory} = await recover({revision: 9});
+		expect(result).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(memory.files.journalled).toEqual([]);
+	});
+});
+
+const {signal} = new AbortController();
+const asked: ShowInput = {
+	namespace: 'payments', name: 'api', revision: null, part: 'values', all: false, reveal: false, contents: false,
+};
+
+const show = async (records: readonly StoredRecord[], input: Partial<ShowInput>, world: SessionInput = {}) => {
+	const {session} = buildSession(records, world);
+	const {result, steps} = await drain(readReleasePart(session, {...asked, ...input}, signal));
+	return {result, steps};
+};
+
+/** An install and an upgrade. */
+const two = recordsOf('healthy-web-helm4');
+
+describe('which record is shown', () => {
+	it('the last one for Helm, without a revision', async () => {
+		const {result, steps} = await show(two, {part: 'metadata'});
+		expect(result).toMatchObject({ok: true, value: {part: 'metadata', fault: null, release: {namespace: 'payments', name: 'api', revision: 2}, value: {revision: 2, status: 'deployed'}}});
+		expect(steps.every(({kind}) => kind === 'progress')).toBe(true);
+	});
+
+	it('the one that is named', async () => {
+		const {result} = await show(two, {part: 'metadata', revision: 1});
+		expect(result).toMatchObject({ok: true, value: {release: {revision: 1}, value: {revision: 1, status: 'superseded'}}});
+	});
+
+	it('none that is not there, and the others are named', async () => {
+		const {result} = await show(two, {revision: 7});
+		expect(result).toEqual({ok: false, problem: {code: 'not-found', message: 'api has no revision 7.', hint: 'It has 2, 1.'}});
+	});
+
+	it('none that may not be read, which is no fault of the record', async () => {
+		const {result} = await show(two, {revision: 2}, {refuse: () => ({code: 'forbidden', message: 'You may not get secrets in shop.', hint: null})});
+		expect(result).toMatchObject({ok: false, problem: {code: 'forbidden'}});
+	});
+});
+
+describe('each part', () => {
+	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const)('%s can be shown', async part => {
+		const {result} = await show(two, {part});
+		expect(result).toMatchObject({ok: true, value: {part}});
+	});
+});
+
+describe('the contents of a manifest', () => {
+	const manifest = '---\n# Source: web/templates/a.yaml\napiVersion: example.com/v1\nkind: Gadget\nmetadata: {name: a}\n---\n# nothing\n---\nprogress\n';
+	const odd = buildStored({revision: 1, name: 'api', namespace: 'payments', manifest});
+	const contents = async (world: SessionInput, input: Partial<ShowInput> = {}) => {
+		const {result} = await show([odd], {part: 'manifest', contents: true, ...input}, world);
+		return result.ok ? result.value.contents : null;
+	};
+
+	const found = (address: string) => ({
+		objects: [{address, source: 'web/templates/a.yaml', line: 3, faults: []}, {address: null, source: null, line: 9, faults: [{code: 'not-an-object'}]}],
+		emptyDocuments: 1,
+	});
+
+	it('are its objects, its faulty documents among them', async () => {
+		expect(await contents({})).toMatchObject(found('Gadget.example.com/payments/a'));
+	});
+
+	it('come only where they are asked for, and of a manifest', async () => {
+		expect(await contents({}, {contents: false})).toBeNull();
+		expect(await contents({}, {part: 'notes'})).toBeNull();
+	});
+
+	it('have their addresses from the cluster where it answers', async () => {
+		const {session} = buildSession([odd]);
+		const address = async (discovered: Awaited<ReturnType<Cluster['discover']>>): Promise<string | null | undefined> => {
+			const cluster = {discover: async () => discovered} as unknown as Cluster;
+			const {result} = await drain(readReleasePart({...session, cluster}, {...asked, part: 'manifest', contents: true}, signal));
+			return result.ok ? result.value.contents?.objects[0]?.address : undefined;
+		};
+
+		const kinds = [{apiVersion: 'example.com/v1', kind: 'Gadget', plural: 'gadgets', namespaced: false}];
+		expect(await address(ok({kinds, unavailableGroups: []}))).toBe('Gadget.example.com/a');
+		expect(await address(fail('forbidden', 'You may not.', null))).toBe('Gadget.example.com/payments/a');
+	});
+});

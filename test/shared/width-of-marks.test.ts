@@ -1,0 +1,12 @@
+import stringWidth from 'string-width';
+import {expect, it} from 'vitest';
+import {getDisplayWidth} from '../../source/shared/text-layout.ts';
+
+const marks = '·…›─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○◷✔✖⋮⏎⟨⟩↑→↓←';
+
+it.each([...marks])('%s takes one column, alone and beside others', mark => {
+	expect(getDisplayWidth(mark)).toBe(1);
+	expect(stringWidth(mark)).toBe(1);
+	expect(getDisplayWidth(`a${mark}b${mark}`)).toBe(4);
+	expect(stringWidth(`a${mark}b${mark}`)).toBe(4);
+});

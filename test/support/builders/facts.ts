@@ -1,0 +1,63 @@
+/** Facts for rows and triage: a history, an hour later by the server's clock, on a cluster with a Helm 4. */
+import {emptyReleasePolicies} from '../../../source/config/policy.ts';
+import {resolveAllPolicies} from '../../../source/config/resolve-policy.ts';
+import type {HelmBinary} from '../../../source/helm/types.ts';
+import {evaluateLock} from '../../../source/release/history/lock.ts';
+import type {History} from '../../../source/release/history/types.ts';
+import {notRequested, toKnown} from '../../../source/shared/result.ts';
+import {checkFullyApplied} from '../../../source/triage/evidence/live.ts';
+import {getLockActivity} from '../../../source/triage/evidence/lock.ts';
+import type {Facts} from '../../../source/triage/types.ts';
+import {start} from './record.ts';
+
+export const helm4: HelmBinary = {
+	path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true,
+};
+
+export const helm3: HelmBinary = {
+	path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true,
+};
+
+type FactsInput = Partial<Omit<Facts, 'release' | 'history' | 'lock' | 'now'>> & {
+	/** Seconds after the start; null where no time is known. */
+	readonly now?: number | null;
+};
+
+/** Facts about a history; the lock is judged by the same time. */
+export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput = {}): Facts => {
+	const time = {
+		now: now === null ? null : start + (now * 1000),
+		nowIsFloor: rest.nowIsFloor ?? false,
+		staleAfter: rest.staleAfter ?? 900,
+		clientDead: rest.clientDead ?? null,
+	};
+	const live = {drift: rest.drift ?? notRequested, health: rest.health ?? notRequested};
+	const client = {samples: rest.samples ?? notRequested, runners: rest.runners ?? notRequested, localRun: rest.localRun ?? notRequested};
+	return Object.freeze({
+		release: history.release,
+		history,
+		lock: evaluateLock(history, {
+			...time, live: checkFullyApplied(history, {...live, apis: rest.apis ?? notRequested}), signs: getLockActivity({
+				history, now: time.now, ...live, ...client,
+			}),
+		}),
+		owners: [],
+		helm: toKnown(helm4),
+		...live,
+		ownership: notRequested,
+		apis: notRequested,
+		permissions: notRequested,
+		clusterContext: notRequested,
+		leftovers: notRequested,
+		...client,
+		log: notRequested,
+		elsewhere: notRequested,
+		policies: resolveAllPolicies({
+			context: 'eu', namespace: 'shop', name: history.release.name, isOwned: false,
+		}, emptyReleasePolicies),
+		target: {context: 'eu', namespace: 'shop', flags: []},
+		connectionFlags: ['--context=eu'],
+		...rest,
+		...time,
+	});
+};
