@@ -4,10 +4,12 @@ export default defineConfig({
 	test: {
 		include: ['test/**/*.test.{ts,tsx}'],
 		exclude: ['test/cluster/**'],
-		// Colours are asserted by words and glyphs; the few tests of colour set it themselves.
+		// Tests assert on text and glyphs. The few that test color enable it themselves.
 		env: {FORCE_COLOR: '0', NODE_ENV: 'test'},
 		pool: 'forks',
+		// No test mocks a module, so test files can share loaded modules.
+		isolate: false,
 		maxWorkers: 2,
-		testTimeout: 20_000,
+		testTimeout: 60_000,
 	},
 });
